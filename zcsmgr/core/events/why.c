@@ -15,6 +15,7 @@
 #include "lost_lease.h"
 #include "maintenance.h"
 #include "peer_state.h"
+#include "phase.h"
 #include "pledge.h"
 #include "replica.h"
 #include "rollback.h"
@@ -316,6 +317,14 @@ static void why_last_active(const struct core *core, struct core_service_status 
 		because(core, status, service, REASON_WHY_WAS_ACTIVE, core->self);
 }
 
+/* Whether the elected peer hears a machine that answers for the VIP, and is none of the nodes. */
+static bool waits_for_foreign(const struct core *core, const struct service *service, int winner)
+{
+	return !service->vip.foreign && service->reported.by[winner].foreign &&
+	       phase_is_idle(service) && view_size(core) == core->settings.node_count &&
+	       clearance_all_released(core, service);
+}
+
 static void why_waiting(const struct core *core, struct core_service_status *status,
 			const struct service *service)
 {
@@ -335,8 +344,7 @@ static void why_waiting(const struct core *core, struct core_service_status *sta
 	if (winner != CORE_NONE && election_awaited(core, service, winner) != CORE_NONE)
 		because(core, status, service, REASON_WHY_PREFERRED,
 			election_awaited(core, service, winner));
-	if (winner != CORE_NONE && !service->vip.foreign && service->reported.by[winner].foreign &&
-	    clearance_all_released(core, service))
+	if (winner != CORE_NONE && waits_for_foreign(core, service, winner))
 		because_of(core, status, service, REASON_WHY_FOREIGN,
 			   foreign_address_resource(service), winner, 0);
 	if (winner != CORE_NONE)
