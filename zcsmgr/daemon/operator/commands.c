@@ -283,8 +283,11 @@ static bool describe_way_back(struct commands *commands, const struct reason *re
 		return false;
 	overview_with_status(commands->overview, &situation, &status);
 	service = &status.services[reason->service];
+	/* The reason of a move or restart names the node that has failed. */
 	for (unsigned i = 0; i < status.node_count && !cause; i++)
-		if (service->barred[i] && status.nodes[i].nodeid != service->holder)
+		if (service->barred[i] && status.nodes[i].nodeid != service->holder &&
+		    (status.nodes[i].nodeid == reason->node ||
+		     reason->code == REASON_FAILED_STANDBY_NOWHERE))
 			cause = complaints_failure(&situation, (unsigned)reason->service, i);
 	if (!cause || service->phase != PHASE_ACTIVE)
 		return false;
