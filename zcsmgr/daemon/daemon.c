@@ -235,7 +235,7 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 	daemon->staging.in_force = &daemon->in_force;
 	daemon->gateway.context = context;
 	daemon->carriers.context = context;
-	daemon->peer_macs.context = context;
+	peer_macs_open(&daemon->peer_macs, context);
 	daemon->reach.context = context;
 	daemon->reach.peer_macs = &daemon->peer_macs;
 	daemon->reach.carriers = &daemon->carriers;

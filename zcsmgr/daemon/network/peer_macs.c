@@ -4,7 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "address_netlink.h"
 #include "text.h"
+
+void peer_macs_open(struct peer_macs *macs, const struct context *context)
+{
+	macs->context = context;
+	address_netlink_list_macs(macs->own, sizeof(macs->own));
+}
 
 void peer_macs_set_own(struct peer_macs *macs, const char *list)
 {

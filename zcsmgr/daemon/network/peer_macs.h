@@ -26,6 +26,8 @@ struct peer_macs {
 	} of[CORE_NODES];
 };
 
+/* Lists this node's addresses. That can block, so later lists come from the worker of reach.c. */
+void peer_macs_open(struct peer_macs *macs, const struct context *context);
 void peer_macs_set_own(struct peer_macs *macs, const char *list);
 /* Call when a daemon has joined the group. */
 void peer_macs_joined(struct peer_macs *macs);
