@@ -85,7 +85,9 @@ def test_what_the_operator_starts_on_a_part_of_the_stack_is_kept(stack):
 
 
 def test_nothing_is_mounted_over_a_leftover_that_cannot_be_stopped(stack):
-    stack.unit("web.service", "[Unit]\nRefuseManualStop=yes\n" + SLEEPER + "Restart=always\nRestartSec=0\n")
+    # With a start limit, the stop's repeated SIGKILL would end the unit for good.
+    stack.unit("web.service", "[Unit]\nRefuseManualStop=yes\nStartLimitIntervalSec=0\n" + SLEEPER +
+               "Restart=always\nRestartSec=0\n")
     stack.exec("systemctl", "start", "web")
     outcome, text = call(stack, "mount", "start-in-stack", "--timeout", "8")
     stack.unit("web.service", SLEEPER)

@@ -70,7 +70,8 @@ STEPS = {"drbd": Promotion(), "filesystem": Mount(), "address": Address(),
 def test_a_start_that_fails_on_one_node_ends_on_the_other(lab, mail, step):
     STEPS[step].begin(lab)
     try:
-        result = lab.zcsmgr(1, "move", "zimbra", "braavos", check=False, timeout=180)
+        force = ["--force"] if step == "filesystem" else []  # the preflight check finds that fault
+        result = lab.zcsmgr(1, "move", "zimbra", "braavos", *force, check=False, timeout=180)
         assert result.returncode == 2
         lab.wait_active(1)
         mail.flows()
@@ -95,8 +96,8 @@ def test_a_busy_mount_is_freed(lab):
 
 
 def move_that_cannot_stop(lab):
-    """Orders it from the other node; returns the operator's waiting command."""
-    return subprocess.Popen(lab.command(2, ["zcsmgr", "move", "zimbra", "braavos"]),
+    """Orders it from the other node, without a preflight check; returns the operator's waiting command."""
+    return subprocess.Popen(lab.command(2, ["zcsmgr", "move", "zimbra", "braavos", "--force"]),
                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 

@@ -77,10 +77,12 @@ def test_what_a_hanging_child_has_started_is_killed_with_it(lab, legacy):
         mover = subprocess.Popen(lab.command(1, ["zcsmgr", "move", "zimbra", "braavos"]))
         until("it hangs", lambda: lab.pids(2, "stray"))
         lab.exec(2, "pkill", "-STOP", "-x", "zcsmgr-operate")  # so that it cannot clean up itself
-        assert mover.wait(60) == 0
+        assert mover.wait(60) == 2  # the service has returned
         assert lab.pids(2, "stray") == []
     finally:
         unshadow(lab, 2, "drbdadm")
+    lab.zcsmgr(1, "cleanup", "zimbra")
+    lab.zcsmgr(1, "move", "zimbra", "braavos")
     payload, children = f"{legacy}/service-zimbra/payload", f"{legacy}/service-zimbra/*/[0-9]*"
     assert members(lab, 2, payload) not in ([], [":"])
     lab.zcsmgr(1, "move", "zimbra", "astapor")
