@@ -38,8 +38,8 @@ static void withdraw_standby(struct core *core, int node)
 	intent_set(core, intent_standby(core, core->nodes[node].nodeid), STANDBY_NONE);
 }
 
-/* `standby` withdraws its request if the target is lost, but it may have been typed on the target.
- */
+/* The command `standby` withdraws its request if the target is lost. This does so if the command
+   was typed on the target, and is lost with it. */
 static void consider_lost_target(struct core *core, struct service *service)
 {
 	if (core->self == CORE_NONE || service->handover.origin != core->settings.nodeid ||

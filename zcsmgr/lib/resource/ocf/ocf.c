@@ -303,8 +303,7 @@ static enum outcome stop(struct driver_context *context)
 	const struct place place = place_of(context);
 	const struct ocf_call call = {.action = "stop", .timeout_ms = first_timeout_ms(context)};
 	bool may_fail = holds_nothing(&context->resource->ocf);
-	/* `stop` may use up its timeout. If the confirmation is needed, it gets half the reserve.
-	 */
+	/* `stop` may use up its timeout. A confirmation that is needed gets half the reserve. */
 	uint64_t end_ms = context->deadline_ms - reserve_ms(context) / (may_fail ? 1 : 2);
 	char message[OCF_MESSAGE_SIZE];
 	int code = ocf_agent_run(context, &call, message);
