@@ -13,8 +13,8 @@ static int send_result(struct driver_context *context, enum process_record_kind 
 {
 	struct process_record record = {.kind = kind, .value = value};
 
-	record.flags = (context->cannot_start ? PROCESS_CANNOT_START : 0) |
-		       (context->bring_up_failed ? PROCESS_BRING_UP_FAILED : 0);
+	record.flags = (context->cannot_start ? PROCESS_CANNOT_START : 0U) |
+		       (context->bring_up_failed ? PROCESS_BRING_UP_FAILED : 0U);
 	snprintf(record.text, sizeof(record.text), "%s", context->text);
 	redact_resource(context->resource, record.text);
 	return process_send(PROCESS_FD, &record);
