@@ -16,8 +16,8 @@ def kind():
     return ProxmoxHosts
 
 
-def test_check_warns_that_the_death_of_a_host_is_not_covered(built):
-    warning, = built.findings(1, "WARNING")
+def test_check_warns_that_the_death_of_a_host_is_not_covered(lab):
+    warning, = lab.findings(1, "WARNING")
     assert "a host" in warning and "quorum device" in warning and "BMC loses" not in warning
 
 
