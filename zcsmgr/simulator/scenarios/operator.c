@@ -95,6 +95,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 		else if (sim->machines[action->other].power)
 			return false;
 		sim->machines[action->other].left_to_operator = true;
+		sim->machines[action->other].confirmed_down = true;
 		if (command.accept_loss)
 			accept_loss(sim, action->other);
 	}

@@ -96,8 +96,10 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 {
 	int target = (int)fence->nodeid - 1;
 
-	if (fence->action == FENCE_OFF)
+	if (fence->action == FENCE_OFF) {
+		sim->machines[target].confirmed_down = false;
 		verify_fence(sim, node, target);
+	}
 	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++) {
 		struct agent *agent = &sim->agents[i];
 
@@ -259,7 +261,7 @@ void fence_bmc_acts(struct sim *sim, int node, bool on)
 	sim->numbers.power_offs++;
 	machine->shot = machine->cause;
 	machine->shot_unwatched = !is_watched(sim, node);
-	machine->left_to_operator = false;
+	machine->left_to_operator = machine->confirmed_down;
 	machine->power_on_due_since_ms = sim->now_ms;
 	verify_shot(sim);
 }

@@ -192,6 +192,7 @@ struct machine {
 	uint64_t shot_life;	 /* of that node's daemon then */
 	bool shot_unwatched;	 /* no agent waited for that power-off any more */
 	bool command_timed_out;	 /* the agent of the operator's last power-off gave up on it */
+	bool confirmed_down;	 /* by the operator, since the agent of the last power-off began */
 	bool left_to_operator;	 /* zcsmgr need not power it on again; see verify_power.c */
 	uint64_t power_on_due_since_ms;
 	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
