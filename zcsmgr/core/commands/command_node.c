@@ -8,6 +8,7 @@
 #include "election.h"
 #include "fence_agent.h"
 #include "fencing.h"
+#include "handover.h"
 #include "intent.h"
 #include "maintenance.h"
 #include "power.h"
@@ -103,8 +104,7 @@ static void await_successor(struct core *core, struct command *waiting, struct s
 		command_finish_if_heard(core, waiting, REASON_DONE_UNSERVED, service);
 		return;
 	}
-	update_record_node(core, REASON_ONLINE, node);
-	intent_set(core, intent_standby(core, waiting->command.nodeid), 0);
+	handover_end_standby(core, node);
 	begin_return(core, waiting, service);
 }
 

@@ -57,6 +57,25 @@ void update_answer(struct core *core, uint64_t request, enum core_result result,
 		(struct core_reply){.request = request, .result = result, .reason = reason};
 }
 
+struct core_operation *update_operation(struct core *core, const struct service *service,
+					enum operation operation, int resource, uint32_t timeout_ms)
+{
+	struct core_update *update = core->update;
+
+	if (update->operation_count == CORE_OPERATIONS) {
+		update->again = true;
+		return NULL;
+	}
+	update->operations[update->operation_count] = (struct core_operation){
+		.id = model_next_id(core),
+		.operation = operation,
+		.service = service->index,
+		.resource = resource,
+		.timeout_ms = timeout_ms,
+	};
+	return &update->operations[update->operation_count++];
+}
+
 bool update_cancel(struct core *core, uint64_t id)
 {
 	if (core->update->cancel_count == CORE_OPERATIONS)

@@ -17,6 +17,11 @@ struct reason update_reason(const struct core *core, enum reason_code code,
 			    const struct service *service, int resource, int node, uint64_t number);
 void update_answer(struct core *core, uint64_t request, enum core_result result,
 		   struct reason reason);
+/* Requests an operation with a new id. The caller may set further fields of the result. NULL: this
+   update is full, and another step follows at once. */
+struct core_operation *update_operation(struct core *core, const struct service *service,
+					enum operation operation, int resource,
+					uint32_t timeout_ms);
 /* Cancels the operation or fence agent with that id. False: this update is full. */
 bool update_cancel(struct core *core, uint64_t id);
 /* A buffer of CORE_MESSAGE_SIZE bytes; call update_message_done() when it is filled. NULL: this

@@ -44,19 +44,10 @@ bool drbd_op_begin(struct core *core, struct service *service, enum operation op
 	assert(service->drbd_op.id == 0);
 	if (!update_is_due(core, due_ms(service, operation)))
 		return false;
-	if (core->update->operation_count == CORE_OPERATIONS) {
-		core->update->again = true;
+	wanted = update_operation(core, service, operation, 0, timeout_of(service, operation));
+	if (!wanted)
 		return false;
-	}
-	wanted = &core->update->operations[core->update->operation_count++];
-	*wanted = (struct core_operation){
-		.id = model_next_id(core),
-		.operation = operation,
-		.service = service->index,
-		.resource = 0,
-		.timeout_ms = timeout_of(service, operation),
-		.generation = destroys && service->split.due ? service->split.seen.lost : 0,
-	};
+	wanted->generation = destroys && service->split.due ? service->split.seen.lost : 0;
 	service->drbd_op.id = wanted->id;
 	service->drbd_op.failed = service->drbd_op.failed && service->drbd_op.kind == operation &&
 				  is_of_guard(operation) && !service->split.due;

@@ -32,14 +32,14 @@ void handover_released(struct core *core, struct service *service, int node)
 		service->handover.origin = core->nodes[node].nodeid;
 }
 
-static void withdraw_standby(struct core *core, int node)
+void handover_end_standby(struct core *core, int node)
 {
 	update_record_node(core, REASON_ONLINE, node);
 	intent_set(core, intent_standby(core, core->nodes[node].nodeid), STANDBY_NONE);
 }
 
-/* The command `standby` withdraws its request if the target is lost. This does so if the command
-   was typed on the target, and is lost with it. */
+/* Ends the standby if the command was typed on the target, and is lost with that node. Otherwise
+   the command ends it sooner (command_node.c), which also works if this daemon is an older one. */
 static void consider_lost_target(struct core *core, struct service *service)
 {
 	if (core->self == CORE_NONE || service->handover.origin != core->settings.nodeid ||
@@ -50,7 +50,7 @@ static void consider_lost_target(struct core *core, struct service *service)
 		service->handover.stranded_ms = core->now_ms;
 	if (service->handover.stranded_ms != 0 &&
 	    update_is_due(core, service->handover.stranded_ms + STRANDED_MS))
-		withdraw_standby(core, core->self);
+		handover_end_standby(core, core->self);
 }
 
 void handover_advance(struct core *core, struct service *service)
@@ -99,7 +99,7 @@ bool handover_undo(struct core *core, struct service *service)
 	    is_restarting(service))
 		intent_set(core, &service->durable->target, core->nodes[node].nodeid);
 	if (intent_is_standby(core, node))
-		withdraw_standby(core, node);
+		handover_end_standby(core, node);
 	return true;
 }
 

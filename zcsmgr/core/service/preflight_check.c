@@ -35,24 +35,18 @@ void preflight_check_requested(struct core *core, struct service *service, int r
 static void begin(struct core *core, struct service *service)
 {
 	struct service_preflight *check = &service->preflight;
+	/* A reload may have shortened the stack since the request. */
+	int lowest = MIN(check->lowest, (int)service->config->resource_count - 1);
+	struct core_operation *wanted =
+		update_operation(core, service, OPERATION_PREFLIGHT, lowest, PREFLIGHT_MS);
 
-	if (core->update->operation_count == CORE_OPERATIONS) {
-		core->update->again = true;
+	if (!wanted)
 		return;
-	}
-	check->id = model_next_id(core);
+	check->id = wanted->id;
 	check->phase = service->local.phase;
 	check->due = false;
-	core->update->operations[core->update->operation_count++] = (struct core_operation){
-		.id = check->id,
-		.operation = OPERATION_PREFLIGHT,
-		.service = service->index,
-		/* A reload may have shortened the stack since the request. */
-		.resource = MIN(check->lowest, (int)service->config->resource_count - 1),
-		.timeout_ms = PREFLIGHT_MS,
-		.ignore_peers = true,
-		.flush = check->flush && check->phase == PHASE_ACTIVE,
-	};
+	wanted->ignore_peers = true;
+	wanted->flush = check->flush && check->phase == PHASE_ACTIVE;
 }
 
 /* A flush holds the file system open, so it must not outlast the phase in which it began. */

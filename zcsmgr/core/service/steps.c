@@ -31,19 +31,11 @@ static struct core_operation *run(struct core *core, struct service *service,
 	       service->local.phase == PHASE_ACTIVE);
 	assert(service->op.id == 0);
 	assert(resource < service->config->resource_count);
-	if (core->update->operation_count == CORE_OPERATIONS) {
-		core->update->again = true;
+	wanted = update_operation(core, service, operation, (int)resource,
+				  timeout_of(&service->config->resources[resource], operation));
+	if (!wanted)
 		return NULL;
-	}
-	wanted = &core->update->operations[core->update->operation_count++];
-	*wanted = (struct core_operation){
-		.id = model_next_id(core),
-		.operation = operation,
-		.service = service->index,
-		.resource = (int)resource,
-		.timeout_ms = timeout_of(&service->config->resources[resource], operation),
-		.peer_fenced = service->start.peer_fenced,
-	};
+	wanted->peer_fenced = service->start.peer_fenced;
 	service->op.id = wanted->id;
 	service->op.kind = operation;
 	service->op.resource = operation == OPERATION_DETECT ? CORE_NONE : (int)resource;
