@@ -3,6 +3,7 @@
 syslog is stalled, nobody reads the daemon's standard error, and /var/log, with Corosync's log, is full."""
 
 import contextlib
+import json
 import os
 import re
 import signal
@@ -11,7 +12,7 @@ from collections.abc import Iterator
 import pytest
 
 import shipped
-from cluster import Cluster, until, write
+from cluster import NAMES, Cluster, until, write
 from log_faults import full_var_log, reported_log, stalled_logger
 from witness import Witness
 
@@ -109,3 +110,20 @@ def test_the_active_node_outlives_the_standby(lab: Cluster, active: int, passive
     line = r"<29>.* zcsmgr drbd-fence-peer\[\d+\]: unknown: DRBD fence-peer handler returned"
     until("the handler logs again", lambda: re.search(line, log(lab, active, "syslog")))
     assert "[QUORUM]" in reported_log(lab, active)
+
+
+@pytest.mark.parametrize("setting", ["to_syslog: yes", ""], ids=["as-in-0.5.0", "by-default"])
+def test_check_names_a_corosync_that_logs_to_syslog(lab: Cluster, setting: str) -> None:
+    """It is a note: after an upgrade, `check` must exit as it did before."""
+    def findings_with(text: str) -> list[str]:
+        for node in lab.nodes:
+            lab.put(node, "/etc/corosync/corosync.conf", text)
+        lab.exec(1, "corosync-cfgtool", "-R")
+        findings = json.loads(lab.zcsmgr(1, "check", "--json", check=False).stdout)
+        return [one["finding"] for one in findings
+                if "Corosync logs to syslog" in one["text"] and one["node"] == NAMES[0]]
+
+    try:
+        assert findings_with(lab.corosync_conf().replace("to_syslog: no", setting)) == ["ok"]
+    finally:
+        assert findings_with(lab.corosync_conf()) == []

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 import shipped
+from by_hand import ssh_to, type_on
 from cluster import until, write
 from log_faults import full_var_log, reported_log, stalled_logger
 from stage import audited
@@ -25,6 +26,7 @@ BOOT = """cp -a /var/log /tmp/log
 mount -t tmpfs -o size=64M,mode=755 tmpfs /var/log
 cp -a /tmp/log/. /var/log
 """
+COROSYNC = "/etc/corosync/corosync.conf"
 RELOADED = "Config reload requested"
 # A node that has lost its lease has self-fenced by then.
 RESET_S = shipped.LEASE_S + 5
@@ -70,6 +72,10 @@ def lab(built: SystemdCluster, users: Users) -> Iterator[SystemdCluster]:
 
 def boots(lab: SystemdCluster) -> list[int]:
     return [lab.init_pid(node) for node in lab.nodes]
+
+
+def reloads(lab: SystemdCluster, node: int) -> int:
+    return lab.exec(node, "journalctl", "-u", "corosync").stdout.count(RELOADED)
 
 
 def server(lab: SystemdCluster, node: int) -> str:
@@ -122,10 +128,34 @@ def test_the_standby_takes_over_while_journald_is_stalled(lab: SystemdCluster, u
 
 def test_corosyncs_lines_reach_the_journal_and_the_report_after_a_stall(lab: SystemdCluster) -> None:
     """Each reload logs several lines."""
-    def reloads() -> int:
-        return lab.exec(1, "journalctl", "-u", "corosync").stdout.count(RELOADED)
-
+    before = reloads(lab, 1)
     with stalled_journald(lab, 1):
         lab.shell(1, "for i in $(seq 100); do corosync-cfgtool -R >/dev/null; done")
-    until("the journal has each line once", lambda: reloads() == 100, pause=1)
+    until("the journal has each line once", lambda: reloads(lab, 1) == before + 100, pause=1)
     assert RELOADED in reported_log(lab, 1)
+
+
+def test_a_running_pair_leaves_syslog_as_the_manual_says(lab: SystemdCluster) -> None:
+    def has_note() -> bool:
+        return "Corosync logs to syslog" in lab.zcsmgr(1, "check", check=False).stdout
+
+    active = lab.wait_holder(DATABASE.name)
+    before = boots(lab), server(lab, active)
+    former = lab.corosync_conf().partition("\nlogging {")[0] + "\nlogging {\n\tto_syslog: yes\n}\n"
+    for node in lab.nodes:
+        lab.put(node, COROSYNC, former)
+        lab.exec(node, "systemctl", "restart", "corosync")
+        lab.wait_back(node)
+        lab.wait_settled(120)
+    assert has_note()
+
+    lab.put(1, COROSYNC, lab.corosync_conf())
+    with ssh_to(lab, 2):
+        type_on(lab, 1, "zcsmgr copy-config --apply --yes", timeout=300)
+    assert not has_note()
+    assert (boots(lab), server(lab, active)) == before
+
+    logged = reloads(lab, 2)
+    with stalled_journald(lab, 2):
+        lab.shell(2, "for i in $(seq 100); do corosync-cfgtool -R >/dev/null; done")
+    until("the journal has each line once", lambda: reloads(lab, 2) == logged + 100, pause=1)

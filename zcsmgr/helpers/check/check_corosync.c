@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Queries Corosync, and checks its node names, votes, links and quorum against zcsmgr.conf. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "check_subjects.h"
@@ -145,6 +146,17 @@ static void query_links(const struct cluster_info *info, struct cluster_redundan
 	links_adapter_read(info, redundancy);
 }
 
+/* That is Corosync's default. */
+static bool uses_syslog(cmap_handle_t cmap)
+{
+	char *value = NULL;
+	bool is_off = cmap_get_string(cmap, "logging.to_syslog", &value) == CS_OK &&
+		      strcmp(value, "no") == 0;
+
+	free(value);
+	return !is_off;
+}
+
 /* Sets this node's name even if Corosync has no vote information yet. */
 static void query_corosync(int fd, void *data)
 {
@@ -158,6 +170,7 @@ static void query_corosync(int fd, void *data)
 			check->without_nodes = true;
 		if (read_self(cmap, &self) == 0 && !check->node[0])
 			memcpy(check->node, self.name, sizeof(self.name));
+		check->uses_syslog = uses_syslog(cmap);
 		cmap_finalize(cmap);
 	}
 	info.local_nodeid = self.nodeid;

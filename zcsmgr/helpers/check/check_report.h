@@ -26,7 +26,7 @@ struct check_links {
 };
 
 /* Lives in memory shared with the children of check_child_run(), which write their results to
-   corosync, redundancy, qdevice, node, address, agents_off and the links. */
+   corosync, uses_syslog, redundancy, qdevice, node, address, agents_off and the links. */
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -38,6 +38,7 @@ struct check {
 	bool before_change; /* the files are about to be applied, so what runs may differ */
 	json_t *findings;   /* as host_finding() makes them */
 	bool without_nodes; /* corosync's configuration has no node list */
+	bool uses_syslog;   /* Corosync does */
 	struct cluster_info corosync;	      /* node_count 0: Corosync did not answer */
 	struct cluster_redundancy redundancy; /* only its links */
 	struct cluster_qdevice qdevice;

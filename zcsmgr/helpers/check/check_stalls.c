@@ -171,6 +171,18 @@ static void report_short_times(struct check *check)
 				 settings);
 }
 
+/* Up to version 0.5.0, setup wrote `to_syslog: yes`. So a warning would change the exit code of
+   `check` on every existing pair. */
+static void report_syslog(struct check *check)
+{
+	if (check->uses_syslog)
+		check_report_add(check, FINDING_OK, "stalls",
+				 "Corosync logs to syslog, so a stalled syslog daemon or journald "
+				 "can block Corosync, and this node can be reset. To prevent that, "
+				 "follow \"Stalled or full logs\" in " ZCSMGR_DOC_DIR
+				 "/monitoring.md");
+}
+
 void check_stalls(struct check *check)
 {
 	if (check->corosync.node_count == 0)
@@ -179,4 +191,5 @@ void check_stalls(struct check *check)
 	check_token(check);
 	report_limits(check);
 	report_short_times(check);
+	report_syslog(check);
 }
