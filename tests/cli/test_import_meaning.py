@@ -220,6 +220,14 @@ def test_the_default_timeout_applies_to_operations_that_are_not_listed(convert: 
         assert result.todos[0].startswith("sql: 'monitor_timeout'") and len(result.todos) == 1
 
 
+@pytest.mark.parametrize("timeout, is_limited", [(120, True), (60, False)])
+def test_a_file_systems_timeout_is_named_as_a_hard_limit(convert: Convert, timeout: int,
+                                                         is_limited: bool) -> None:
+    result = convert(mount(), "", "", tag("op_defaults", meta("d", timeout=timeout)))
+    assert ("stop_timeout" in stack(result)[0]) == is_limited
+    assert any("hard limits" in note for note in result.differences) == is_limited
+
+
 @pytest.mark.parametrize("text, seconds",
                          [("90seconds", 90), ("2minutes", 120), ("1hour", 3600), (" 5 M", 300),
                           ("PT1M30S", 90), ("1500msec", 1.5), ("3000000usec", 3)])

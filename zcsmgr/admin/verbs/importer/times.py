@@ -120,6 +120,9 @@ def times_of(pacemaker: Pacemaker, resource: Resource, kind: str) -> Group:
                     f"{possible:.10g} s")
         if possible != default:
             conf[key] = possible
+    if kind == "filesystem" and any(key in conf for key in STEPS):
+        differs(resource.name, "the imported timeouts are hard limits. If you remove them, a slow mount or "
+                "unmount of a disk may go on while it progresses")
     if times.get("depth"):
         conf["depth"] = times["depth"]
     return conf
