@@ -19,7 +19,7 @@ LAB = {"mode": "fencing"}
 RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7, "3d24ee6d": 8,
             "d5126bd1": 9}
 # By protocol.
-VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0", 9: "0.5.0", 10: "0.5.0"}
+VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0", 9: "0.5.0", 10: "0.6.0"}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
 BLOCK_BYTES = 4096
