@@ -20,14 +20,17 @@ def kind():
 
 @pytest.fixture(scope="module")
 def primary(built):
-    """astapor is Primary, and has no daemon that could answer the handler. After a reboot braavos has none
-    either, because it would keep DRBD StandAlone."""
+    """astapor is Primary, and has no daemon that could answer the handler. braavos has none either, even
+    after a reboot, because a daemon would keep DRBD StandAlone."""
     for node in built.nodes:
         built.wait_up(node)
     built.wait_holder()
     built.zcsmgr(1, "stop", "zimbra")
-    built.exec(1, "systemctl", "stop", "zcsmgr", timeout=180)
-    built.exec(2, "sh", "-ec", "systemctl mask zcsmgr; sync")
+    for node in built.nodes:
+        built.exec(node, "sh", "-ec", "systemctl mask --now zcsmgr; sync", timeout=180)
+    for node in built.nodes:  # the daemons have left at least one node StandAlone
+        built.exec(node, "drbdadm", "adjust", "optzimbra")
+    built.until("DRBD is connected", lambda: "cs:Connected" in drbd_state(built), 60)
     built.exec(1, "sh", "-ec", f"drbdadm primary optzimbra; dd if=/dev/drbd0 of=/run/block {BLOCK}")
     return built
 
