@@ -23,7 +23,8 @@ def test_the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passi
     burst.calm()
     lab.wait_active(passive)
     burst.flows()
-    assert first(lab, passive, "FENCED") < first(lab, passive, "ACQUIRED")
+    codes = [record["code"] for record in lab.news(passive)]  # in order: their times may be equal
+    assert codes.index("FENCED") < codes.index("ACQUIRED")
     # The kernel asks before it promotes, and need not wait for the answer.
     assert answers(lab, passive) == [7]
     assert first(lab, passive, "FENCE_PEER_ANSWERED") - first(lab, passive, "ACQUIRED") < ANSWER_S / 2

@@ -31,7 +31,8 @@ def test_the_active_node_loses_power_in_a_burst_of_mail(lab, active, passive, bu
     burst.calm()
     lab.wait_active(passive)
     burst.flows()
-    assert lab.news(passive, "FENCED")[0]["time"] < lab.news(passive, "ACQUIRED")[0]["time"]
+    codes = [record["code"] for record in lab.news(passive)]  # in order: their times may be equal
+    assert codes.index("FENCED") < codes.index("ACQUIRED")
     assert [event["number"] for event in lab.news(passive, "FENCE_PEER_ANSWERED")] == [7]
     lab.wait_powered_on(active)
     lab.wait_back(active)
