@@ -23,9 +23,10 @@ CONTENTS = {
     "lvm": ("{lvm} pvcreate --devices $disk $disk", "holds an LVM physical volume"),
     "luks": ("echo key | cryptsetup -q luksFormat --pbkdf pbkdf2 --pbkdf-force-iterations 1000 $disk",
              "holds LUKS"),
+    # Without --no-tell-kernel, sfdisk calls sync(), which waits for the stalled disks of parallel tests.
     "mbr": ("echo , | sfdisk -q --no-tell-kernel $disk", "holds a partition table"),
-    "gpt-backup": ("echo label:gpt | sfdisk -q $disk; dd if=/dev/zero of=$disk bs=1M count=1",
-                   "holds a partition table"),
+    "gpt-backup": ("echo label:gpt | sfdisk -q --no-tell-kernel $disk\n"
+                   "dd if=/dev/zero of=$disk bs=1M count=1", "holds a partition table"),
     "swap": ("mkswap $disk", "holds swap"),
     "drbd-8": ("{drbdmeta} v08 $disk internal create-md", "holds DRBD metadata"),
     "drbd-9": ("{drbdmeta} v09 $disk internal create-md 2", "holds DRBD metadata"),
@@ -57,6 +58,14 @@ def test_a_disk_with_data_is_refused_until_its_owner_erases_it(hosts, content):
     assert hosts.state() == before
     hosts.peer.shell(obstacle["text"].split("`")[1])
     hosts.setup(f"{hosts.answers} --dry-run", 0)
+
+
+def test_the_state_shows_a_write_at_once_while_another_process_has_the_disk_open(hosts):
+    before = hosts.state()
+    with open(hosts.peer.disk, "rb"):
+        hosts.peer.shell(f"echo data >{hosts.peer.disk}")
+        written = hosts.state()
+    assert before != written == hosts.state()
 
 
 def test_a_disk_in_use_gets_no_advice_to_erase_it(hosts):

@@ -103,7 +103,9 @@ class Hosts:
         return {**json.loads(result.stdout), "log": result.stderr}
 
     def state(self):
-        """What setup could change."""
+        """What setup could change. Only the last close of a disk flushes its writes to the image, and a
+        parallel test that lists loop devices opens them all. So flush first."""
+        run(["sync", self.here.disk, self.peer.disk])
         return [(machine.shell("cat /etc/hosts /etc/passwd /etc/group; ls /opt; "
                                "find /etc/corosync /etc/drbd.d /etc/zcsmgr /var/lib -type f || true"),
                  machine.image.stat().st_mtime_ns) for machine in self.both]
