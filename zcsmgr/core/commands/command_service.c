@@ -52,6 +52,14 @@ static bool may_be_out_of_contact(struct core *core, const struct service *servi
 	return false;
 }
 
+/* Asks the node for its state, once. Returns whether its last report is newer than the command. */
+static bool has_fresh_report(struct core *core, struct command *waiting, int node)
+{
+	if (waiting->sequence == 0)
+		command_poll_peers(core, waiting);
+	return command_is_answered_by(core, waiting, node);
+}
+
 /* A node that speaks only an older protocol; CORE_NONE: there is none. */
 static int too_old(const struct core *core, unsigned protocol)
 {
@@ -198,13 +206,13 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 		return REASON_REFUSED_MAINTENANCE;
 	if (!view_settled(core))
 		return REASON_REFUSED_UNSETTLED;
-	if (holder != CORE_NONE && view_counts(core, holder) &&
-	    service->reported.by[holder].restart == RESTART_UNDER_WAY)
+	if (holder == CORE_NONE || !view_counts(core, holder))
+		return REASON_REFUSED_NOT_UP;
+	if (service->reported.by[holder].restart == RESTART_UNDER_WAY)
 		return REASON_REFUSED_BUSY;
 	/* A stop would hang on a frozen disk. Without quorum, a stack that has no DRBD disk to keep
 	   could not be started again. */
-	if (!availability_is_active(core, service, holder) ||
-	    service->reported.by[holder].storage.suspended ||
+	if (service->reported.by[holder].storage.suspended ||
 	    (!view_quorate(core) && !disk_is_replicated(service)))
 		return REASON_REFUSED_NOT_UP;
 	if (core->nodes[holder].daemon.state.digest != model_digest(core->config))
@@ -214,9 +222,18 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 
 bool restart_begin(struct core *core, struct command *waiting)
 {
-	if (!command_preflight(core, waiting, waiting->service, waiting->service->claim.node))
+	int holder = waiting->service->claim.node;
+
+	/* Ask a peer before refusing: its start may have ended, with the report still to come. */
+	if (!availability_is_active(core, waiting->service, holder)) {
+		if (has_fresh_report(core, waiting, holder) ||
+		    command_has_timed_out(core, waiting, false))
+			command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_NOT_UP, holder);
 		return false;
-	waiting->command.nodeid = core->nodes[waiting->service->claim.node].nodeid;
+	}
+	if (!command_preflight(core, waiting, waiting->service, holder))
+		return false;
+	waiting->command.nodeid = core->nodes[holder].nodeid;
 	waiting->deadline_ms += command_timeout_ms(waiting->service); /* for the way back */
 	waiting->id = model_next_id(core);
 	if (!send_restart(core, waiting->service, waiting->command.resource, waiting->id))
@@ -274,10 +291,7 @@ static enum reason_code refusal_of_move(struct core *core, const struct command 
    of any node, Corosync delivers nothing until it has a new ring. So we ask the target. */
 static void confirm_is_there(struct core *core, struct command *waiting, int target)
 {
-	if (!waiting->already)
-		command_poll_peers(core, waiting);
-	waiting->already = true;
-	if (command_is_answered_by(core, waiting, target))
+	if (has_fresh_report(core, waiting, target))
 		command_finish(core, waiting, CORE_DONE, REASON_REFUSED_ALREADY_THERE, target);
 	else if (command_has_timed_out(core, waiting, false))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
