@@ -159,10 +159,8 @@ void standby_advance(struct core *core, struct command *waiting)
 
 bool online_begin(struct core *core, struct command *waiting)
 {
-	int node = model_node(core, waiting->command.nodeid);
-
 	if (command_remember(core, waiting))
-		update_record_node(core, REASON_ONLINE, node);
+		update_record_node(core, REASON_ONLINE, model_node(core, waiting->command.nodeid));
 	return true;
 }
 

@@ -206,15 +206,14 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 		return REASON_REFUSED_MAINTENANCE;
 	if (!view_settled(core))
 		return REASON_REFUSED_UNSETTLED;
-	if (holder == CORE_NONE || !view_counts(core, holder))
+	/* A stop would hang on a frozen disk. Without quorum, a stack that has no DRBD disk to keep
+	   could not be started again. */
+	if (holder == CORE_NONE || !view_counts(core, holder) ||
+	    service->reported.by[holder].storage.suspended ||
+	    (!view_quorate(core) && !disk_is_replicated(service)))
 		return REASON_REFUSED_NOT_UP;
 	if (service->reported.by[holder].restart == RESTART_UNDER_WAY)
 		return REASON_REFUSED_BUSY;
-	/* A stop would hang on a frozen disk. Without quorum, a stack that has no DRBD disk to keep
-	   could not be started again. */
-	if (service->reported.by[holder].storage.suspended ||
-	    (!view_quorate(core) && !disk_is_replicated(service)))
-		return REASON_REFUSED_NOT_UP;
 	if (core->nodes[holder].daemon.state.digest != model_digest(core->config))
 		return refuse_for(core, about, REASON_WHY_CONFIG, holder);
 	return REASON_NONE;
@@ -396,7 +395,8 @@ bool cleanup_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* Each node keeps its own bans, and an unreachable node has not learned that they are lifted. */
+/* Each node keeps its own bans. The command waits until no node reports one, because a move that
+   follows goes by those reports. An unreachable node has not learned that its bans are lifted. */
 void cleanup_advance(struct core *core, struct command *waiting)
 {
 	if (!command_is_delivered(core, waiting))
@@ -404,8 +404,10 @@ void cleanup_advance(struct core *core, struct command *waiting)
 	service_each(core, service)
 		node_each(core, j) {
 			if ((waiting->service && waiting->service != service) ||
-			    core->nodes[j].presence.present || !service->reported.by[j].barred)
+			    !service->reported.by[j].barred)
 				continue;
+			if (core->nodes[j].presence.present && core->now_ms < waiting->deadline_ms)
+				return;
 			waiting->service = service;
 			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_CLEANUP, j);
 			return;
