@@ -50,12 +50,17 @@ int config_find_service(const struct config *config, const char *name)
 	return -1;
 }
 
-bool config_has_node(const struct service_config *service, const char *node)
+int config_find_node(const struct service_config *service, const char *node)
 {
 	for (unsigned i = 0; i < service->node_count; i++)
 		if (strcmp(service->nodes[i], node) == 0)
-			return true;
-	return false;
+			return (int)i;
+	return -1;
+}
+
+bool config_has_node(const struct service_config *service, const char *node)
+{
+	return config_find_node(service, node) >= 0;
 }
 
 bool config_serves(const struct config *config, const char *node)

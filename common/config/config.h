@@ -231,6 +231,9 @@ struct config_error {
 /* Index of a service, or -1. */
 int config_find_service(const struct config *config, const char *name);
 
+/* Index of a node in the service's `nodes`, or -1. */
+int config_find_node(const struct service_config *service, const char *node);
+
 /* Whether the service may run on that node. */
 bool config_has_node(const struct service_config *service, const char *node);
 

@@ -60,16 +60,6 @@ static bool has_fresh_report(struct core *core, struct command *waiting, int nod
 	return command_is_answered_by(core, waiting, node);
 }
 
-/* A node that speaks only an older protocol; CORE_NONE: there is none. */
-static int too_old(const struct core *core, unsigned protocol)
-{
-	node_each(core, i)
-		if (view_counts(core, i) && core->nodes[i].daemon.speaks != 0 &&
-		    core->nodes[i].daemon.speaks < protocol)
-			return i;
-	return CORE_NONE;
-}
-
 /* ---- start --until -------------------------------------------------------------------------- */
 
 /* A ban is no obstacle: the command lifts it. */
@@ -95,8 +85,8 @@ static enum reason_code refusal_of_part(struct core *core, const struct command 
 		*target = model_node(core, waiting->command.nodeid);
 	if (maintenance_is_on(service))
 		return REASON_REFUSED_MAINTENANCE;
-	if (too_old(core, UNTIL_PROTOCOL) != CORE_NONE) { /* it would read this as "stopped" */
-		*target = too_old(core, UNTIL_PROTOCOL);
+	if (view_too_old(core, UNTIL_PROTOCOL) != CORE_NONE) { /* it would read this as "stopped" */
+		*target = view_too_old(core, UNTIL_PROTOCOL);
 		return REASON_REFUSED_PROTOCOL;
 	}
 	if (*target == CORE_NONE)
@@ -195,9 +185,9 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 	const struct service *service = about->service;
 	int holder = service->claim.node, resource = about->command.resource;
 
-	if (too_old(core, RESTART_PROTOCOL) != CORE_NONE)
+	if (view_too_old(core, RESTART_PROTOCOL) != CORE_NONE)
 		return refuse_for(core, about, REASON_REFUSED_PROTOCOL,
-				  too_old(core, RESTART_PROTOCOL));
+				  view_too_old(core, RESTART_PROTOCOL));
 	if (disk_is_replicated(service) && (resource == 0 || service->config->resource_count == 1))
 		return REASON_REFUSED_RESTART_DISK;
 	if (intent_is_stopped(service) || intent_until(service))

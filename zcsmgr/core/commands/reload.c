@@ -65,8 +65,7 @@ int reload_dropped_node(const struct core *core, const struct service *service,
 
 	node_each(core, i) {
 		if (other == CORE_NONE || !model_lists(service, i) ||
-		    model_place(&config->services[other], core->settings.nodes[i].name) !=
-			    CORE_NONE)
+		    config_has_node(&config->services[other], core->settings.nodes[i].name))
 			continue;
 		if (i == core->self ? !phase_is_idle(service)
 				    : clearance_against(core, service, i) == CLEARANCE_NONE)

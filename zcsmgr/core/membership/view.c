@@ -44,6 +44,15 @@ unsigned view_protocol(const struct core *core)
 	return protocol > OLDEST_PROTOCOL ? protocol : OLDEST_PROTOCOL;
 }
 
+int view_too_old(const struct core *core, unsigned protocol)
+{
+	node_each(core, i)
+		if (view_counts(core, i) && core->nodes[i].daemon.speaks != 0 &&
+		    core->nodes[i].daemon.speaks < protocol)
+			return i;
+	return CORE_NONE;
+}
+
 static bool needs_stack_protocol(const struct service_config *service)
 {
 	for (unsigned i = 0; i < service->resource_count; i++)

@@ -24,6 +24,8 @@ bool view_rest_is_off(const struct core *core);
 bool view_quorate(const struct core *core);
 /* The highest protocol version that all nodes support. */
 unsigned view_protocol(const struct core *core);
+/* A node that is known to speak only an older protocol; CORE_NONE: there is none. */
+int view_too_old(const struct core *core, unsigned protocol);
 /* Why the node does not have that configuration, which may be NULL: its zcsmgr is too old for it
    (WHY_OUTGROWN, WHY_OUTGROWN_STACK), or else its file differs (WHY_CONFIG). */
 enum reason_code view_mismatch(const struct core *core, int node, const struct config *config);

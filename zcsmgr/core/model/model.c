@@ -56,22 +56,6 @@ struct service *model_service(struct core *core, uint64_t name)
 	return NULL;
 }
 
-int model_place(const struct service_config *config, const char *node)
-{
-	for (unsigned i = 0; i < config->node_count; i++)
-		if (strcmp(config->nodes[i], node) == 0)
-			return (int)i;
-	return CORE_NONE;
-}
-
-static bool is_covered(const struct config *config, const char *node)
-{
-	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (strcmp(config->fencing[i].node, node) == 0)
-			return true;
-	return false;
-}
-
 static enum core_mode mode_of(const struct config *config, bool two_node)
 {
 	enum core_mode other = config->watchdog_set && !two_node ? MODE_THIRD_VOTE : MODE_MANUAL;
@@ -80,7 +64,7 @@ static enum core_mode mode_of(const struct config *config, bool two_node)
 		return other;
 	for (unsigned i = 0; i < config->service_count; i++)
 		for (unsigned j = 0; j < config->services[i].node_count; j++)
-			if (!is_covered(config, config->services[i].nodes[j]))
+			if (!config_find_fencing(config, config->services[i].nodes[j]))
 				return other;
 	return MODE_FENCING;
 }
@@ -183,7 +167,7 @@ void model_index(struct core *core)
 						  strlen(service->config->name));
 		node_each(core, j)
 			service->places[j] =
-				model_place(service->config, core->settings.nodes[j].name);
+				config_find_node(service->config, core->settings.nodes[j].name);
 	}
 	core->index.mode = mode_of(core->config, core->settings.two_node);
 	if (core->index.lease_ms != 0 && core->index.lease_ms != lease_ms)

@@ -162,7 +162,6 @@ struct core {
 
 int model_node(const struct core *core, uint32_t nodeid);
 int model_node_named(const struct core *core, const char *name);
-int model_place(const struct service_config *config, const char *node); /* in its `nodes` */
 /* The service with that digest of its name; NULL: our configuration does not have it. */
 struct service *model_service(struct core *core, uint64_t name);
 /* Whether any service lists the node. */

@@ -38,11 +38,7 @@ enum {
 
 bool stamps_speak(const struct core *core, unsigned protocol)
 {
-	node_each(core, i)
-		if (view_counts(core, i) && core->nodes[i].daemon.speaks != 0 &&
-		    core->nodes[i].daemon.speaks < protocol)
-			return false;
-	return core->settings.protocol >= protocol;
+	return view_too_old(core, protocol) == CORE_NONE && core->settings.protocol >= protocol;
 }
 
 bool stamps_replica_is_empty(const struct service *service)

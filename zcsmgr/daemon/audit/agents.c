@@ -63,12 +63,11 @@ static void on_line(void *data, uint64_t id, const char *line)
 static bool is_back(const struct agents *agents, uint32_t nodeid)
 {
 	struct core_status status;
+	int node;
 
 	core_status(agents->context->core, monotonic_ms(), &status);
-	for (unsigned i = 0; i < status.node_count; i++)
-		if (status.nodes[i].nodeid == nodeid)
-			return status.nodes[i].present && !status.nodes[i].silent;
-	return false;
+	node = situation_seen(&status, nodeid);
+	return node != CORE_NONE && status.nodes[node].present && !status.nodes[node].silent;
 }
 
 /* Updates the agents' marks. Returns whether an agent that is not marked yet reports a member of
@@ -129,12 +128,12 @@ static const struct executor_caller caller = {.done = on_result, .line = on_line
 static bool service_is_idle(const struct core_status *status,
 			    const struct core_service_status *service)
 {
+	int active = situation_seen(status, service->holder);
+
 	if (service->phase == PHASE_STOPPED)
 		return service->stopped_by_operator || service->maintenance;
-	for (unsigned i = 0; i < status->node_count; i++)
-		if (status->nodes[i].nodeid == service->holder)
-			return status->nodes[i].present && service->phase == PHASE_ACTIVE;
-	return false;
+	return active != CORE_NONE && status->nodes[active].present &&
+	       service->phase == PHASE_ACTIVE;
 }
 
 /* Also false in the first moments of a failover, before any action has started. */

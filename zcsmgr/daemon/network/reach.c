@@ -40,16 +40,13 @@ static bool is_served_elsewhere(const struct reach *reach, const struct core_sta
 				unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
+	int active = situation_seen(status, service->holder);
 
 	if (!status->settled || service->phase != PHASE_ACTIVE || service->maintenance ||
 	    service->until != 0 || service->stopped_by_operator ||
 	    reach->carriers->of[index] != CARRIER_OK)
 		return false;
-	for (unsigned i = 0; i < status->node_count; i++)
-		if (status->nodes[i].nodeid == service->holder)
-			return !status->nodes[i].self && status->nodes[i].present &&
-			       !status->nodes[i].silent;
-	return false;
+	return active != CORE_NONE && !status->nodes[active].self && !status->nodes[active].silent;
 }
 
 static void send_report(struct reach *reach, int service, int resource, bool unreached)
