@@ -92,10 +92,18 @@ static enum outcome call_check(const struct task *task, char text[CALL_TEXT_SIZE
 		.output = output,
 		.output_size = sizeof(output),
 	};
+	int code;
 
 	helper_program_path("zcsmgr-check", F_OK, path);
-	if (program_run(&program) != 0) {
-		snprintf(text, CALL_TEXT_SIZE, "%.400s has failed", path);
+	code = program_run(&program);
+	if (code == PROGRAM_TIMEOUT) { /* the daemon has the same limit, but may be late */
+		snprintf(text, CALL_TEXT_SIZE, "timed out after %d s and was killed",
+			 CHECK_HOST_MS / 1000);
+		return OUTCOME_TIMEOUT;
+	}
+	if (code != 0) {
+		snprintf(text, CALL_TEXT_SIZE, "%.400s %s", path,
+			 code == PROGRAM_KILLED ? "was killed by a signal" : "has failed");
 		return OUTCOME_FAILED;
 	}
 	for (const char *at = output; *at; at += strlen(piece)) {
