@@ -99,6 +99,37 @@ static void a_planned_absence_is_a_notice_until_it_lasts_too_long(void **state)
 	assert_string_equal(logged("DISK_DISCONNECTED"), "notice : planned\nwarning : a fault\n");
 }
 
+static void set_carrier(bool ok)
+{
+	context_step(&daemon_->context,
+		     &(struct core_event){.type = CORE_CARRIER, .carrier.ok = ok}, NULL);
+}
+
+/* At a boot, the daemon may start before the link is up. */
+static void a_missing_carrier_at_the_start_is_a_notice_until_it_lasts_too_long(void **state)
+{
+	(void)state;
+	begin_active();
+	set_carrier(false);
+	records_note(&daemon_->context, REASON_WARNING, "GATEWAY_LOST", NULL, "no gateway", NULL);
+	assert_non_null(strstr(logged("CARRIER_LOST"), "notice"));
+	assert_string_equal(logged("GATEWAY_LOST"), "notice : no gateway\n");
+	daemon_->problems.starting.limit_ms = loop_now_ms();
+	wait_until_logged("warning WHY_CARRIER: zimbra");
+	set_carrier(true);
+	wait_until_logged("warning WHY_CARRIER: resolved");
+}
+
+static void a_lost_carrier_is_a_warning_during_a_planned_absence(void **state)
+{
+	(void)state;
+	begin_active();
+	daemon_->problems.starting.limit_ms = 0;
+	records_note(&daemon_->context, REASON_NOTICE, "NODE_LEFT", NULL, "braavos has left", NULL);
+	set_carrier(false);
+	assert_non_null(strstr(logged("CARRIER_LOST"), "warning"));
+}
+
 static void the_output_of_a_tool_is_logged_without_passwords(void **state)
 {
 	(void)state;
@@ -116,6 +147,8 @@ int main(void)
 		TEST(what_another_event_has_reported_is_not_repeated),
 		TEST(the_output_of_a_tool_is_logged_without_passwords),
 		TEST(a_planned_absence_is_a_notice_until_it_lasts_too_long),
+		TEST(a_missing_carrier_at_the_start_is_a_notice_until_it_lasts_too_long),
+		TEST(a_lost_carrier_is_a_warning_during_a_planned_absence),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -10,9 +10,10 @@
 enum topic_kind {
 	TOPIC_FAULT,
 	TOPIC_PROGRESS, /* a step of a move or failover, which the core logs as it goes */
-	TOPIC_WAIT,   /* a service waits for a lost node; that may end while the node stays away */
-	TOPIC_PEER,   /* a node is unreachable */
-	TOPIC_REBOOT, /* a fault that every planned reboot of a node causes for a while */
+	TOPIC_WAIT,    /* a service waits for a lost node; that may end while the node stays away */
+	TOPIC_PEER,    /* a node is unreachable */
+	TOPIC_REBOOT,  /* a fault that every planned reboot of a node causes for a while */
+	TOPIC_NETWORK, /* a fault that this node may have for a moment after its boot */
 };
 
 struct topic {

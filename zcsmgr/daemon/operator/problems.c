@@ -102,7 +102,7 @@ enum reason_level problems_weigh(struct problems *problems, const char *code,
 	}
 	if (kind == TOPIC_PEER)
 		problems->starting.limit_ms = problems->absence.limit_ms = 0;
-	if (kind != TOPIC_REBOOT || level != REASON_WARNING)
+	if ((kind != TOPIC_REBOOT && kind != TOPIC_NETWORK) || level != REASON_WARNING)
 		return level;
 	return problems->scanned_ms == 0 || problems->shutting_down ||
 			       is_planned(problems, kind, now_ms)
