@@ -6,8 +6,8 @@ from unittest import mock
 import pytest
 
 from test_setup import Changes, Host, Pair, example_pair
-from base.outcome import Refusal  # test_setup has set the path
-from node import disks, filesystems, replica
+from base.outcome import Failure, Refusal  # test_setup has set the path
+from node import disks, filesystems, replica, systemd
 from verbs.setup import former_replicas, new_zimbra, steps
 from zimbra import zimbra
 
@@ -30,6 +30,25 @@ def test_an_installation_continues_with_the_program_that_has_not_finished(tmp_pa
     pair = Pair(example_pair(), Host("zcsmgr"), None, None, mock.Mock(**{"console.fd": 2}), {})
     new_zimbra._run_installer(pair, str(tmp_path))
     assert (tmp_path / ".install_history").read_text() == f"{history}CONFIG SESSION COMPLETE by {program}\n"
+
+
+@pytest.mark.parametrize("code", [0, 3])
+@pytest.mark.parametrize("is_standby", [False, True])
+def test_an_installer_that_has_not_finished_is_named_with_its_exit_code_and_logs(monkeypatch, is_standby,
+                                                                                 code):
+    host = mock.Mock(**{"text.return_value": "", "run_attached.return_value": code})
+    host.name = "braavos"
+    for name in "known_packages", "packages", "_require_no_mail":
+        monkeypatch.setattr(zimbra, name, lambda _: {})
+    monkeypatch.setattr(zimbra, "_standby_history", lambda _: "")
+    monkeypatch.setattr(systemd, "is_wanted", lambda *_: False)
+    monkeypatch.setattr(disks, "mount_at", lambda *_: mock.Mock(block="147:0"))
+    monkeypatch.setattr(disks, "number", lambda *_: "147:0")
+    with pytest.raises(Failure, match=f"on braavos: exit code {code}.*/tmp/install.log.*/tmp/zmsetup"):
+        if is_standby:
+            zimbra.Standby(mock.Mock(waived=()), mock.Mock(), host, host, "/root/zcs")._install()
+        else:
+            new_zimbra._run_installer(Pair(example_pair(), host, None, None, mock.Mock(), {}), "/root/zcs")
 
 
 def test_a_new_volume_with_old_content_names_a_fix_that_keeps_the_answers(tmp_path):

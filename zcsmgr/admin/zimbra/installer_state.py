@@ -3,7 +3,7 @@
 from typing import List
 
 from base.host import Host
-from base.outcome import Refusal
+from base.outcome import Failure, Refusal
 
 SAVED_CONFIG = ".saveconfig"  # made before the first question
 CONFIGURE = "libexec/zmsetup.pl"
@@ -22,6 +22,12 @@ def require_no_data(host: Host, home: str) -> None:
         shown = ", ".join(names[:NAMES_SHOWN] + ["..."] * (len(names) > NAMES_SHOWN))
         raise Refusal(f"{home} is not empty ({shown}), and may hold mail. Only the node on which you type "
                       f"the command may have data. If nobody needs the files, move them away on {host.name}")
+
+
+def failure(host: Host, code: int) -> Failure:
+    """For an installer that has ended without finishing. After a declined question, its code may be 0."""
+    return Failure(f"Zimbra's installer has not finished on {host.name}: exit code {code}. Read the newest "
+                   "/tmp/install.log.* or /tmp/zmsetup.*.log there")
 
 
 def lacks_only_configuration(host: Host, home: str) -> bool:

@@ -222,9 +222,9 @@ class Standby:
         host.run("mkdir", "-p", INSTALLER_COPY)
         host.run_with_input_from(f"tar -c -C {shlex.quote(self._installer)} .",
                                  f"tar -x --no-same-owner -C {INSTALLER_COPY}")
-        if host.run_attached(installer_script(INSTALLER_COPY, "-s"),
-                             console.fd) != 0 or not self._is_installed():
-            raise Failure(f"Zimbra's installer has not finished on {host.name}")
+        code = host.run_attached(installer_script(INSTALLER_COPY, "-s"), console.fd)
+        if code != 0 or not self._is_installed():
+            raise installer_state.failure(host, code)
         host.run("rm", "-rf", INSTALLER_COPY)
 
     def _remove_dns_cache(self) -> None:

@@ -38,8 +38,9 @@ def _run_installer(pair: Pair, installer: str) -> None:
             raise Refusal(f"{here.name} is ready for Zimbra's installer. Run `./install.sh` here, then "
                           "repeat the command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
         script = zimbra.installer_script(installer)
-    if here.run_attached(script, console.fd) != 0 or not zimbra.is_configured(here):
-        raise Failure("Zimbra's installer has not finished")
+    code = here.run_attached(script, console.fd)
+    if code != 0 or not zimbra.is_configured(here):
+        raise installer_state.failure(here, code)
 
 
 def step(pair: Pair, installer: str) -> Step:
