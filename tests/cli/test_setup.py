@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The parts of the setup program that need no machine: its options and its files."""
 import argparse
+import itertools
 import json
 import pathlib
 import re
 import sys
+import time
 from unittest import mock
 
 import pytest
@@ -14,11 +16,12 @@ from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.path.append(str(SOURCE / "zcsmgr/admin"))
-from base import tagged_lines  # noqa: E402
+from base import console, tagged_lines  # noqa: E402
 from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402
 from base.outcome import Failure, UsageError  # noqa: E402
+from base.plan import Step  # noqa: E402
 from node import drbd, fencing, network  # noqa: E402
 from verbs.replace_node import edits  # noqa: E402
 from verbs.setup import command as setup, files  # noqa: E402
@@ -180,12 +183,12 @@ def test_dnf_gets_its_plugin_and_the_names_that_are_not_locked():
         "dnf install -y python3-dnf-plugin-versionlock", "dnf versionlock add zimbra-core"]
 
 
-# A cluster whose service moves at once, and whose crash-test ends with the code in the file "code".
+# A cluster whose service moves quickly, and whose crash-test ends with the code in the file "code".
 ZCSMGR = """#!/bin/sh
 cd "${0%/*}"
 case $1:$2 in
 crash-test:*) exit "$(cat code)" ;;
-*:move) echo "$4" >holder; echo '{"result": "done"}' ;;
+*:move) sleep 0.3; echo "$4" >holder; echo '{"result": "done"}' ;;
 *:status) echo '{"services": [{"name": "zimbra", "phase": "active", "holder": "'"$(cat holder)"'",
     "failover": {"ready": true}, "switchover": {"ready": true}}]}' ;;
 esac
@@ -205,6 +208,43 @@ def failover_test(folder, code):
 
 def test_a_passed_failover_test_says_that_mail_was_not_counted(tmp_path):
     assert "Mail was not counted; `zcsmgr crash-test --mailbox`" in failover_test(tmp_path, 0)
+
+
+def test_the_moves_of_the_failover_test_show_their_progress(tmp_path, monkeypatch):
+    shown = []
+    monkeypatch.setattr(console, "BUSY_INTERVAL_S", 0.05)
+    monkeypatch.setattr(Console, "progress", lambda _, text: shown.append(text))
+    with pytest.raises(Failure):
+        failover_test(tmp_path, 1)
+    assert "stopping zimbra on astapor, and starting it on braavos (" in shown[0]
+    assert "stopping zimbra on braavos, and starting it on astapor (" in shown[-1]
+
+
+def test_the_survey_and_the_planning_show_their_progress_but_not_over_a_prompt(monkeypatch):
+    shown = []
+
+    def taking_time(what, result=None):
+        def work(*_):
+            shown.append(what)
+            time.sleep(0.3)
+            return result
+        return work
+
+    monkeypatch.setattr(console, "BUSY_INTERVAL_S", 0.05)
+    monkeypatch.setattr(Console, "progress", lambda *_: shown.append("progress"))
+    monkeypatch.setattr(setup.qdevice, "step", taking_time("ssh's prompt", Step("", [])))
+    monkeypatch.setattr(fencing, "ask_password", taking_time("password prompt", "secret"))
+    monkeypatch.setattr(setup.survey, "check", taking_time("survey"))
+    monkeypatch.setattr(setup.steps, "build", taking_time("planning", []))
+    monkeypatch.setattr(setup.steps, "accounts", mock.Mock())
+    monkeypatch.setattr(setup, "_show_command", mock.Mock())
+    changes = Changes(Console(False), mock.Mock(**{"has.return_value": False}), None)
+    pair = Pair(example_pair(), Host("zcsmgr"), Host("zcsmgr"), mock.Mock(), changes, {})
+    setup._plan(pair, argparse.Namespace(installer=""))
+    shown = [what for what, _ in itertools.groupby(shown)]
+    assert shown[:2] == ["ssh's prompt", "password prompt"] and shown.count("password prompt") == 1
+    assert shown[shown.index("survey") + 1] == shown[shown.index("planning") + 1] == "progress"
+    assert pair.passwords == {"astapor": "secret", "braavos": "secret"}
 
 
 def test_the_service_moves_back_if_crash_test_refuses_the_peer(tmp_path):

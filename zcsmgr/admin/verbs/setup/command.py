@@ -87,7 +87,8 @@ def _write_files(pair: Pair, directory: str) -> str:
 
 
 def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
-    spec, record = pair.spec, pair.changes.record
+    spec, record, console = pair.spec, pair.changes.record, pair.changes.console
+    console.line("Looking for obstacles ...")
     installer = spec.installer = options.installer or (
         spec.installer if spec.installer and pair.here.exists(spec.installer) else "")
     if not record.resumed:
@@ -96,17 +97,21 @@ def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
             new_zimbra.check_not_installed(pair)
     if not pair.changes.record.has(daemon.start_mark(pair.peer)):
         zimbra.check_installer(pair.review, pair.here, installer)
-    third_machine, users = qdevice.step(pair), steps.accounts(pair)
-    survey.check_installer_needs(pair, installer)
-    survey.check(pair)
+    third_machine = qdevice.step(pair)  # ssh may ask questions, which a progress line would overwrite
+    survey.ask_missing_passwords(pair)
+    with console.busy("  checking the nodes, the network and the fence devices"):
+        users = steps.accounts(pair)
+        survey.check_installer_needs(pair, installer)
+        survey.check(pair)
     try:
         pair.review.conclude()
     except Refusal:
-        if pair.changes.console.interactive and not record.resumed:
+        if console.interactive and not record.resumed:
             _show_command(pair, options, "Your answers, for the next attempt")
         raise
     _show_command(pair, options, "The same setup without questions")
-    return Plan(pair.changes.console, [third_machine, *steps.build(pair, users, installer)])
+    with console.busy("Making the plan"):
+        return Plan(console, [third_machine, *steps.build(pair, users, installer)])
 
 
 def _offer_test(pair: Pair, options: argparse.Namespace, may_ask: bool) -> str:

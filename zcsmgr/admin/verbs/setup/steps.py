@@ -5,6 +5,7 @@ The peer's daemon starts last. Until then the service cannot move, the peer's re
 this node has the only data that counts."""
 from typing import List
 
+from base.host import Host
 from base.outcome import Failure, Interrupted
 from base.plan import Action, Step, never
 from node import cluster, corosync, daemon, lvm, network, replica, systemd
@@ -143,6 +144,10 @@ def failover_test(pair: Pair) -> Step:
         service = cluster.find_service(here, spec.service)
         return (service.get("holder"), service.get("phase")) == (pair.peer.name, "active")
 
+    def move(source: Host, target: Host) -> None:
+        with console.busy(f"    stopping {spec.service} on {source.name}, and starting it on {target.name}"):
+            cluster.command(here, "move", spec.service, target.name)
+
     def or_move_back(action: Action) -> Action:
         def apply() -> None:
             try:
@@ -150,7 +155,7 @@ def failover_test(pair: Pair) -> Step:
             except Failure as failure:
                 if not isinstance(failure, Interrupted) and is_on_peer():
                     console.line(f"  Failed: {failure}\n  Moving {spec.service} back to {here.name} ...")
-                    cluster.command(here, "move", spec.service, here.name)
+                    move(pair.peer, here)
                 raise
         return action._replace(apply=apply)
 
@@ -159,6 +164,7 @@ def failover_test(pair: Pair) -> Step:
     if not spec.has_agents:
         return Step("Test a switchover", [*actions, daemon.crash_test(console, here, "--move", spec.service)])
     return Step(f"Test a switchover to {pair.peer.name}, and a failover by powering it off", [
-        *actions, daemon.command(here, "move", spec.service, pair.peer.name)._replace(is_done=is_on_peer),
+        *actions, daemon.command(here, "move", spec.service, pair.peer.name)._replace(
+            is_done=is_on_peer, apply=lambda: move(here, pair.peer)),
         or_move_back(daemon.await_readiness(here, spec.service, "failover")),
         or_move_back(daemon.crash_test(console, here, spec.service))])

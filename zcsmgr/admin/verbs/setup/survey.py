@@ -34,6 +34,15 @@ def _check_disks(pair: Pair) -> None:
                 _require_disk(pair, host, node)
 
 
+def ask_missing_passwords(pair: Pair) -> None:
+    """check() asks no questions, so that it can run below a progress line."""
+    if pair.changes.record.has(files.written_mark(cluster.CONFIG)):
+        return
+    for node in pair.spec.nodes:
+        if node.fence_device and node.fence_device.needs_password and node.name not in pair.passwords:
+            pair.passwords[node.name] = fencing.ask_password(pair.changes.console, node.name)
+
+
 def _check_fencing(pair: Pair) -> None:
     first, second = pair.spec.nodes
     if first.fence and first.fence == second.fence:
@@ -41,8 +50,6 @@ def _check_fencing(pair: Pair) -> None:
                              "powered off in place of the other. Give each its own ip or plug")
     for caller, node in zip(reversed(pair.hosts), pair.spec.nodes):
         device = node.fence_device
-        if device and device.needs_password and node.name not in pair.passwords:
-            pair.passwords[node.name] = fencing.ask_password(pair.changes.console, node.name)
         if device:
             fencing.check(pair.review, caller, node.name, device, pair.passwords.get(node.name, ""))
 
