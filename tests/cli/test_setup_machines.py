@@ -123,6 +123,21 @@ def test_dnf_installs_the_quorum_server_from_the_high_availability_repository(mo
         "systemctl enable --now corosync-qnetd"]
 
 
+OLD_KERNEL, NEW_KERNEL = "5.14.0-70.el9.x86_64", "5.14.0-503.el9.x86_64"
+
+
+@pytest.mark.parametrize("kernels, with_module, advice", [
+    ([NEW_KERNEL, OLD_KERNEL, "0-rescue-9f3c"], NEW_KERNEL, f"Reboot into {NEW_KERNEL}, which has it"),
+    ([NEW_KERNEL, OLD_KERNEL], OLD_KERNEL, "dnf install kmod-drbd9x"),
+    ([OLD_KERNEL], NEW_KERNEL, "dnf install kmod-drbd9x"),
+    ([], NEW_KERNEL, "dnf install kmod-drbd9x")])
+def test_a_reboot_is_advised_if_the_newest_kernel_has_drbd(kernels, with_module, advice):
+    files = {"/usr/bin/dnf": "dnf", **{f"/boot/vmlinuz-{kernel}": "" for kernel in kernels}}
+    review = mock.Mock()
+    system._check_module(review, Machine("astapor", files, {f"modinfo -k {with_module} ": "9.2.12\n"}))
+    assert advice in review.obstacle.call_args.args[2]
+
+
 STOCK_POLICY = "100 dovecot    pp\n100 drbd       pp\n100 unconfined pp\n"
 LINBITS_POLICY = "200 drbd       pp\n" + STOCK_POLICY
 

@@ -45,7 +45,12 @@ def check_programs(review: Review, host: Host, packages: Dict[str, str]) -> None
         review.obstacle("programs", host, f"install these packages: {' '.join(missing)}")
 
 
-def _module_package(host: Host) -> str:
+def _module_fix(host: Host) -> str:
+    """A module's package may pull in a newer kernel, and serve only that one."""
+    kernels = [path.partition("-")[2] for path in host.matches("/boot/vmlinuz-*")]
+    newest = max(kernels, key=lambda kernel: [int(part) for part in re.findall(r"\d+", kernel)], default="")
+    if newest and host.attempt("modinfo", "-k", newest, "-F", "version", "drbd").output.strip():
+        return f"Reboot into {newest}, which has it"
     name, _, version = release(host).partition(" ")
     if name == "ubuntu":
         return ("The virtual kernel lacks it: `apt install linux-modules-extra-$(uname -r)`, and "
@@ -59,7 +64,7 @@ def _check_module(review: Review, host: Host) -> None:
     """Only loading it shows whether the kernel accepts it. It is unloaded again, since it would keep another
     version from being used."""
     if not drbd.module_version(host):
-        review.obstacle("drbd", host, f"the kernel has no DRBD module. {_module_package(host)}")
+        review.obstacle("drbd", host, f"the running kernel has no DRBD module. {_module_fix(host)}")
         return
     if host.exists("/sys/module/drbd"):
         return
