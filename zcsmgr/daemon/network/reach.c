@@ -46,7 +46,8 @@ static bool is_served_elsewhere(const struct reach *reach, const struct core_sta
 	    service->until != 0 || service->stopped_by_operator ||
 	    reach->carriers->of[index] != CARRIER_OK)
 		return false;
-	return active != CORE_NONE && !status->nodes[active].self && !status->nodes[active].silent;
+	return active != CORE_NONE && !status->nodes[active].self &&
+	       status->nodes[active].present && !status->nodes[active].silent;
 }
 
 static void send_report(struct reach *reach, int service, int resource, bool unreached)
