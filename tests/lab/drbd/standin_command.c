@@ -24,6 +24,7 @@ struct call {
 	const char *object;	   /* as given: minor, resource, all; or NULL */
 	const char *peer, *volume; /* 9: of get-gi */
 	bool now, statistics, clear_bitmap, discard_my_data, force;
+	bool show_defaults;	   /* has no effect: the stand-in has no defaults to show */
 	struct resource *resource; /* may be NULL */
 };
 
@@ -374,14 +375,26 @@ static int show_config(const struct call *call)
 
 /* drbdmeta, which works on the metadata of a disk that is not attached. */
 
+/* The real tools read the files themselves, so those of the client's mount namespace count. */
+static void find_resource_directory(const struct call *call, char *directory, size_t size)
+{
+	struct ucred client = {0};
+
+	getsockopt(call->client, SOL_SOCKET, SO_PEERCRED, &client, &(socklen_t){sizeof(client)});
+	snprintf(directory, size, "/proc/%d/root%s", (int)client.pid, kernel.resource_directory);
+	if (access(directory, F_OK) != 0) /* the client is in another pid namespace */
+		snprintf(directory, size, "%s", kernel.resource_directory);
+}
+
 static struct resource metadata_target(const struct call *call, bool *found)
 {
 	struct resource target = {.image = -1};
 	struct standin_config configs[STANDIN_RESOURCES];
-	char error[STANDIN_PATH * 4];
-	int count = standin_config_read(kernel.resource_directory, kernel.node, configs, error,
-					sizeof(error));
+	char error[STANDIN_PATH * 4], directory[STANDIN_PATH * 2];
+	int count;
 
+	find_resource_directory(call, directory, sizeof(directory));
+	count = standin_config_read(directory, kernel.node, configs, error, sizeof(error));
 	*found = false;
 	for (int i = 0; i < count && i < STANDIN_RESOURCES; i++) {
 		if (strcmp(configs[i].name, call->object) != 0 || configs[i].self < 0)
@@ -475,9 +488,10 @@ static bool is_named_rightly(const struct call *call)
 	return true;
 }
 
-/* Prints a command for each option of `from` that `other` lacks, or has with another value. */
+/* Prints a command for each option of `from` that `other` lacks, or has with another value. An
+   option that only the kernel has is not named: --set-defaults resets it. */
 static void print_other_options(const struct call *call, const struct standin_config *from,
-				const struct standin_config *other)
+				const struct standin_config *other, bool is_file)
 {
 	for (unsigned i = 0; i < from->option_count; i++) {
 		const struct standin_option *option = &from->options[i];
@@ -486,13 +500,16 @@ static void print_other_options(const struct call *call, const struct standin_co
 		for (unsigned j = 0; j < other->option_count; j++)
 			is_same = is_same || (strcmp(option->name, other->options[j].name) == 0 &&
 					      strcmp(option->value, other->options[j].value) == 0);
-		if (!is_same)
-			client_print(call->client, 1,
-				     "drbdsetup %s-options %s --set-defaults --%s\n",
-				     option->section == STANDIN_RESOURCE
-					     ? "resource"
-					     : standin_section_name(option->section),
-				     call->object, option->name);
+		if (is_same)
+			continue;
+		client_print(call->client, 1, "drbdsetup %s-options %s --set-defaults",
+			     option->section == STANDIN_RESOURCE
+				     ? "resource"
+				     : standin_section_name(option->section),
+			     call->object);
+		if (is_file)
+			client_print(call->client, 1, " --%s=%s", option->name, option->value);
+		client_print(call->client, 1, "\n");
 	}
 }
 
@@ -514,8 +531,8 @@ static int show_adjustment(const struct call *call)
 		client_print(call->client, 1, "drbdsetup connect %s\n", call->object);
 	if (strcmp(file.hosts[file.self].disk, running->hosts[running->self].disk) != 0)
 		client_print(call->client, 1, "drbdsetup detach %u\n", file.hosts[file.self].minor);
-	print_other_options(call, &file, running);
-	print_other_options(call, running, &file);
+	print_other_options(call, &file, running, true);
+	print_other_options(call, running, &file, false);
 	return 0;
 }
 
@@ -620,6 +637,7 @@ static bool parse(struct call *call, int count, const char **arguments)
 		{"--clear-bitmap", offsetof(struct call, clear_bitmap)},
 		{"--discard-my-data", offsetof(struct call, discard_my_data)},
 		{"--force", offsetof(struct call, force)},
+		{"--show-defaults", offsetof(struct call, show_defaults)},
 	};
 
 	if (count < 2)
