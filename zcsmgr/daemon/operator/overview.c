@@ -28,6 +28,17 @@ static void check_state_directory(struct overview *overview, uint64_t now_ms)
 		text[0] = '\0';
 }
 
+/* The record is described in admin/verbs/copy_config/transaction.py. As in in_force.c, the lookup
+   is repeated every second, and so needs no I/O. */
+static double find_unfinished_change(const struct context *context)
+{
+	char path[CONFIG_PATH_SIZE + 16];
+	struct stat record;
+
+	snprintf(path, sizeof(path), "%s/change.json", context->options.state_directory);
+	return stat(path, &record) == 0 ? (double)record.st_mtime : 0;
+}
+
 /* Reports a configuration that non-root users could write when it was read. It is used anyway,
  * because an upgrade must not leave running services without a daemon. */
 static const char *describe_exposure(const struct context *context, char *text, size_t size)
@@ -84,6 +95,7 @@ void overview_with_troubles(struct overview *overview, struct situation *situati
 		describe_exposure(overview->context, troubles->exposed, sizeof(troubles->exposed));
 	situation->edited =
 		in_force_difference(overview->in_force, troubles->edited, sizeof(troubles->edited));
+	situation->unfinished_since = find_unfinished_change(overview->context);
 	situation->edited_invalid = !overview->in_force->file.valid;
 	situation->troubles[TROUBLE_ALERT] =
 		alerts_trouble(overview->alerts, troubles->alert, sizeof(troubles->alert));

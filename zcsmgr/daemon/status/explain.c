@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "clocks.h"
 #include "facts.h"
 #include "failed_start.h"
 #include "field.h"
@@ -16,6 +17,8 @@
 enum {
 	LINES = 100,  /* no complaints are added beyond this: the answer must fit */
 	FINDINGS = 8, /* of a comparison; `zcsmgr check` shows all */
+	CHANGE_S =
+		30 * 60, /* a step of `copy-config --apply` is over by then, even with a restart */
 };
 
 struct list {
@@ -247,9 +250,16 @@ static void about_daemons(struct list *list)
 		[TROUBLE_ALERT] = "ALERT_FAILED",
 	};
 	const struct situation *situation = list->situation;
+	bool is_overdue = wall_time() > situation->unfinished_since + CHANGE_S;
 
 	for (unsigned i = 0; i < SITUATION_TROUBLES; i++)
 		add_words(list, REASON_WARNING, codes[i], situation->troubles[i]);
+	/* The command may still be running, and must not raise an alert then. */
+	if (situation->unfinished_since != 0)
+		add_words(
+			list, is_overdue ? REASON_WARNING : REASON_NOTICE, "CHANGE_UNFINISHED",
+			"a change of the configuration is unfinished. Unless it is still running, "
+			"repeat `zcsmgr copy-config --apply`");
 	/* For a valid file, a warning would raise an alert between every edit and its reload. */
 	add_words(list, situation->edited_invalid ? REASON_WARNING : REASON_NOTICE, "CONFIG_EDITED",
 		  situation->edited);

@@ -43,6 +43,9 @@ struct situation {
 	const char *troubles[SITUATION_TROUBLES];
 	const char *edited;  /* how zcsmgr.conf differs from what is in force; NULL: it does not */
 	bool edited_invalid; /* the file would not load at the next boot */
+	/* When `copy-config --apply` last wrote its record of an unfinished change; 0: it has none.
+	 */
+	double unfinished_since;
 	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
 	   that one node has reported also has "node". One with a risk (risk.h) or a file has
 	   "stops_all_nodes" instead: whether no standby could run the service. One about a fence
