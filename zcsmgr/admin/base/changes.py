@@ -92,10 +92,11 @@ class Changes:
                             run=["rmdir", "--ignore-fail-on-non-empty", path], when=["test", "-d", path])
 
 
-def wait(host: Host, what: str, condition: Callable[[], object], fix: str) -> Action:
+def wait(host: Host, what: str, condition: Callable[[], object], fix: str,
+         timeout_s: float = WAIT_S) -> Action:
     def apply() -> None:
-        if not wait_until(condition, WAIT_S):
-            raise Timeout(f"{host.name} has waited {WAIT_S:.0f} s for {what}. {fix}")
+        if not wait_until(condition, timeout_s):
+            raise Timeout(f"{host.name} has waited {timeout_s:.0f} s for {what}. {fix}")
     return Action(host, f"(wait for {what})", condition, apply)
 
 

@@ -1,13 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What Corosync would load from corosync.conf, and how the running Corosync differs from that."""
 import re
-from typing import Any, Dict, Iterator, Tuple
+from typing import Dict, Iterator, Tuple
 
 from base import settings
 from base.host import Host
 from node import corosync
 
 SECTIONS = ("totem.", "nodelist.node.", "quorum.", "system.")
+# These may be tuned at run time: they affect neither the membership nor a timeout.
+TUNING = ("totem.max_messages", "totem.window_size", "totem.seqno_unchanged_const")
 # Keys that the running programs add or rename by themselves, and the key that is a secret.
 NOT_COMPARED = re.compile(r"totem\.interface\.\d+\.(bindnetaddr|mcastaddr|member\..*)|totem\.key|"
                           r"quorum\.(cancel_wait_for_all|device\.master_wins)")
@@ -19,30 +21,36 @@ STDIN = "/proc/self/fd/0"
 TEST_LOGGING = "\nlogging {\nto_stderr: yes\nto_syslog: no\nlogfile_priority: err\ntimestamp: off\n}\n"
 
 
-def _flatten(section: Dict[str, Any], prefix: str = "") -> Iterator[Tuple[str, str]]:
-    for numbered, value in section.items():
+def _flatten(section: settings.Setting, prefix: str = "") -> Iterator[Tuple[str, settings.Setting]]:
+    for numbered, setting in (section.members or {}).items():
         name = numbered.rstrip("'")  # settings.sections() appends one ' for each repetition
-        if not isinstance(value, dict):
-            yield prefix + name, value
-        elif name == "node":
-            yield from _flatten(value, f"{prefix}node.{len(numbered) - len(name)}.")
-        elif name == "interface":
-            link = value.pop("linknumber", value.pop("ringnumber", "0"))
-            yield from _flatten(value, f"{prefix}interface.{link}.")
-        else:
-            yield from _flatten(value, f"{prefix}{name}.")
+        if setting.members is not None and name == "node":
+            name = f"node.{len(numbered) - len(name)}"
+        elif setting.members is not None and name == "interface":
+            name = f"interface.{setting.value.get('linknumber', setting.value.get('ringnumber', '0'))}"
+        if name not in ("linknumber", "ringnumber"):
+            yield prefix + name, setting
+            yield from _flatten(setting, f"{prefix}{name}.")
+
+
+def locate(text: str) -> Dict[str, settings.Setting]:
+    """The sections and settings of a file, under the names that corosync-cmapctl shows. Raises ValueError."""
+    return dict(_flatten(settings.sections(text)))
+
+
+def values(text: str) -> Dict[str, str]:
+    return {key: setting.value for key, setting in locate(text).items() if setting.members is None}
 
 
 def read(host: Host) -> Dict[str, str]:
-    """The file's settings, under the names that corosync-cmapctl shows. Raises ValueError if Corosync would
-    not start with the file and its key."""
+    """The values of the host's file. Raises ValueError if Corosync would not start with it and its key."""
     text = host.text(corosync.CONFIG)
     if not text:
         raise ValueError("the file is missing or empty")
     test = host.attempt("corosync", "-t", "-c", STDIN, stdin=text + TEST_LOGGING)
     if test.code != 0:
         raise ValueError(test.message.replace(STDIN, corosync.CONFIG).rstrip("."))
-    wanted = dict(_flatten(settings.sections(text).value))
+    wanted = values(text)
     for option in NOT_WITH_DEVICE if "quorum.device.model" in wanted else ():
         if wanted.get(f"quorum.{option}", "0") != "0":
             raise ValueError(f"{option} cannot be combined with a quorum device")

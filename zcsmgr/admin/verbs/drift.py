@@ -9,13 +9,11 @@ from base import agent, tagged_lines
 from base.console import Console
 from base.host import Host
 from base.outcome import Refusal
-from node import corosync, corosync_settings, network, system
+from node import cluster, corosync, corosync_settings, network, system
 from zimbra import zimbra
 
 CLOUD_TEMPLATES = "/etc/cloud/templates/hosts.*"
 KEYS_NAMED = 3
-# These may be tuned at run time: they affect neither the membership nor a timeout.
-TUNING = ("totem.max_messages", "totem.window_size", "totem.seqno_unchanged_const")
 
 
 def _corosync_problem(host: Host) -> str:
@@ -24,12 +22,27 @@ def _corosync_problem(host: Host) -> str:
     except (ValueError, Refusal) as error:
         return (f"Corosync would not start with this file. The reason: {error}. Correct that, and run "
                 "`zcsmgr copy-config --apply`")
-    keys = [key for key in differences if key not in TUNING]
+    keys = [key for key in differences if key not in corosync_settings.TUNING]
+    if not keys and corosync.has_slow_links(host):
+        return ("Corosync still has the link timeouts of a longer token, so the loss of one link splits the "
+                "cluster. Run `zcsmgr copy-config --apply`")
     if not keys:
         return ""
     return (f"differs from the running Corosync in {', '.join(keys[:KEYS_NAMED])}"
             f"{' and more' * (len(keys) > KEYS_NAMED)}, so the next boot would change the cluster. Undo the "
             "edit, or run `zcsmgr copy-config --apply`")
+
+
+def _fails_heuristics(host: Host) -> bool:
+    """Whether the quorum device's heuristics fail here, although all services are active on this node."""
+    def runs_all() -> bool:
+        status = cluster.find_status(host)
+        return bool(status and all((one["holder"], one["phase"]) == (status["node"], "active")
+                                   for one in status["services"]))
+
+    running = corosync.cmap(host, corosync.HEURISTICS)
+    # The second attempt rules out a start that has ended during the first.
+    return all(not corosync.passes_heuristics(host, running) and runs_all() for _ in range(2))
 
 
 def _has_line(host: Host, pattern: str, ip: str) -> bool:
@@ -49,6 +62,10 @@ def problems(host: Host, has_drbd: bool, vips: Sequence[str]) -> Iterator[Tuple[
     text = _corosync_problem(host)
     if text:
         yield corosync.CONFIG, text
+    if _fails_heuristics(host):
+        yield "quorum device", ("the heuristics fail on the active node, so the vote does not follow the "
+                                f"service in a partition. Correct the `exec_` lines of {corosync.CONFIG}, "
+                                "and run `zcsmgr copy-config --apply`")
     if has_drbd and system.selinux_problem(host) == system.HANDLER_CONFINED:
         yield "SELinux", system.HANDLER_CONFINED
     if system.cloud_init_mode(host) not in ("", "localhost") and any(

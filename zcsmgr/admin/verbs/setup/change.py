@@ -205,7 +205,7 @@ class Change:
         masked = ([standby] if new.spec.qdevice else [standby, active]) if has_client else []
         actions = [corosync.mask_qdevice(changes, host) for host in masked]
         actions += [action for file in self._corosync for action in file.edit(file.differences, [])]
-        actions += [changes.command(new.here, ["corosync-cfgtool", "-R"], never),
+        actions += [Action(new.here, "corosync-cfgtool -R", never, lambda: corosync.reload(new.here)),
                     *map(self._await_corosync, self._corosync)]
         if new.spec.qdevice:
             actions += [corosync.restart_qdevice(changes, host) for host in (active, standby)]
