@@ -35,6 +35,10 @@ BMC_PASSWORD = "zcsmgr"
 DRBD_MAJOR = 147
 DRBD_9 = bool(os.environ.get("ZCSMGR_VM_DRBD9"))  # see tests/vm/image
 DISKS = ("root", "opt")  # the second one is below DRBD
+# Both machines have the image's host key, so it also serves as root's key.
+SSH_LOGIN = """mkdir -p /root/.ssh; cd /root/.ssh; key=/etc/ssh/ssh_host_ed25519_key
+cp $key id_ed25519; cp $key.pub authorized_keys; echo "* $(cat $key.pub)" >known_hosts
+echo 'KexAlgorithms curve25519-sha256' >config; systemctl start ssh"""
 
 
 def prefer(pid):

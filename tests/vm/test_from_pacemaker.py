@@ -11,6 +11,7 @@ import pytest
 
 import pacemaker_cluster
 import transcript
+from machines import SSH_LOGIN
 from stage import audited, counted, reset
 from watched import NAMES, VIP
 
@@ -19,10 +20,6 @@ BLOCK = re.compile(r"\bOn (both nodes|one node|the active node):\n\n((?: {4}.*\n
 MAILS_A_SECOND = 0.5  # Pacemaker takes much of an emulated machine
 CHECKS = 'checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ];'
 RESOURCE = "/etc/drbd.d/optzimbra.res"
-# Both machines have the image's host key, so it also serves as root's key.
-SSH_LOGIN = """mkdir -p /root/.ssh; cd /root/.ssh; key=/etc/ssh/ssh_host_ed25519_key
-cp $key id_ed25519; cp $key.pub authorized_keys; echo "* $(cat $key.pub)" >known_hosts
-echo 'KexAlgorithms curve25519-sha256' >config; systemctl start ssh"""
 
 
 def blocks(begin, end):

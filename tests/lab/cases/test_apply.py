@@ -6,39 +6,12 @@ import json
 import pytest
 
 import shipped
-from by_hand import ssh_to, type_on
-from cluster import write
-from test_quorum_host import NEW, OLD, connected_to, kind, wait_ready  # noqa: F401
+from applying import (AUTHKEY, COROSYNC, DRBD, HOSTS, IN_FORCE, MOUNT_OPTION, ZCSMGR, apply, edit,
+                      keeping_files, run, text)
+from test_quorum_host import NEW, OLD, connected_to, kind  # noqa: F401
 from test_split_brain import stop_daemon
 
 LAB = {"mode": "fencing", "token": 3000, "qdevice": shipped.QDEVICE, "watchdog": 10, "lease": 30}
-ZCSMGR, COROSYNC = "/etc/zcsmgr/zcsmgr.conf", "/etc/corosync/corosync.conf"
-AUTHKEY, DRBD = "/etc/corosync/authkey", "/etc/drbd.d/optzimbra.res"
-IN_FORCE, HOSTS = "/run/zcsmgr/in-force.conf", "/etc/hosts"
-MOUNT_OPTION = ('"ext4";', '"ext4"; options = "nodiratime";')
-
-
-def text(lab, node, path):
-    return lab.exec(node, "cat", path).stdout
-
-
-def edit(lab, node, path, old, new):
-    before = text(lab, node, path)
-    assert old in before
-    lab.put(node, path, before.replace(old, new))
-
-
-def run(lab, node, options):
-    with ssh_to(lab, 3 - node):
-        return type_on(lab, node, f"zcsmgr copy-config --apply {options}", check=False, timeout=300)
-
-
-def apply(lab, node, code="DONE", options="--yes"):
-    result = run(lab, node, f"--json {options}")
-    assert result.stdout, result.stderr
-    answer = json.loads(result.stdout)
-    assert (answer["code"], result.returncode == 0) == (code, code == "DONE"), result.stderr + answer["text"]
-    return answer
 
 
 def running(lab):
@@ -55,16 +28,8 @@ def mount_options(lab):
 
 @pytest.fixture(autouse=True)
 def original_files(lab):
-    for node in lab.nodes:
-        lab.exec(node, "chmod", "600", ZCSMGR)
-    files = {path: text(lab, 1, path) for path in (ZCSMGR, COROSYNC, DRBD, HOSTS)}
-    yield
-    lab.restore()
-    lab.wait_settled()
-    for path, content in files.items():
-        lab.put(1, path, content)
-    if any(text(lab, 2, path) != content for path, content in files.items()):
-        apply(lab, 1)
+    with keeping_files(lab):
+        yield
 
 
 @pytest.mark.parametrize("node", [1, 2])
@@ -91,7 +56,8 @@ def test_all_files_change_at_once_without_an_interruption(lab, mail, node):
         assert "40000" in lab.exec(one, "drbdsetup", "show", "optzimbra").stdout
         lab.zcsmgr(one, "alert-test")
     applied = running(lab)
-    assert [step["title"] for step in apply(lab, 3 - node)["steps"]] == ["Reload Corosync", "Check the pair"]
+    assert [step["title"] for step in apply(lab, 3 - node)["steps"]] == [
+        "Reload Corosync", "Observe the effect", "Check the pair"]
     mail.flows()
     assert (running(lab), lab.suite(1), mail.failures()) == (applied, before, failures)
     assert not lab.news(1, "NODE_LOST")
@@ -126,6 +92,72 @@ def test_a_second_link_is_removed_and_added(lab):
     assert not lab.news(1, "NODE_LOST") and not lab.news(1, "DISCONNECTED")
 
 
+def test_a_shorter_token_also_shortens_the_timeouts_of_the_links(lab):
+    def link_timeouts_ms():
+        return {line.split()[-1] for node in lab.nodes for line in lab.exec(
+            node, "corosync-cmapctl", "runtime.config.totem.").stdout.splitlines() if "ping_timeout" in line}
+
+    edit(lab, 1, COROSYNC, "token: 3000", "token: 8000")
+    apply(lab, 1)
+    for node in lab.nodes:
+        edit(lab, node, COROSYNC, "token: 8000", "token: 2000")
+    lab.exec(1, "corosync-cfgtool", "-R")  # by hand, and only once
+    assert link_timeouts_ms() == {"4000"} and "a longer token" in lab.zcsmgr(1, "check", check=False).stdout
+    apply(lab, 1)
+    assert link_timeouts_ms() == {"1000"}
+    edit(lab, 1, COROSYNC, "token: 2000", "token: 3000")
+    apply(lab, 1)
+    assert link_timeouts_ms() == {"1500"}
+
+
+def test_a_timeout_is_refused_if_the_last_start_took_longer(lab):
+    lab.exec(1, "touch", "/run/lab/zmcontrol-start-slow")
+    lab.zcsmgr(1, "restart", "zimbra")
+    edit(lab, 2, ZCSMGR, "start_timeout = 15; stop_timeout = 15", "start_timeout = 1.5; stop_timeout = 15")
+    obstacle, = apply(lab, 2, "OBSTACLES")["obstacles"]
+    assert "zimbra/zimbra: start_timeout is shorter than the" in obstacle["text"]
+    lab.put(2, ZCSMGR, text(lab, 1, ZCSMGR))
+
+
+def test_the_plan_shows_what_the_change_weakens(lab):
+    for path, old, new, warning in [
+            (ZCSMGR, "172.17.18.190/24", "172.17.19.190/24", "new warning: zimbra/address"),
+            (ZCSMGR, "watchdog =", "# watchdog =", "power loss"),
+            (COROSYNC, "token: 3000", "token: 30000", "before Corosync's token of 30000 ms has expired"),
+            (COROSYNC, "ring1_addr", "# ring1_addr", "only one link"),
+            (COROSYNC, "mode: sync", "mode: off", "does not follow the service")]:
+        good = text(lab, 1, path)
+        edit(lab, 1, path, old, new)
+        notes = json.loads(run(lab, 1, "--json --dry-run").stdout)["notes"]
+        lab.put(1, path, good)
+        assert any(warning in note for note in notes), (new, notes)
+    assert apply(lab, 1, options="--dry-run")["notes"] == []
+
+
+def test_a_fault_in_an_unedited_file_does_not_block_a_new_password(lab):
+    faults = [(COROSYNC, "cluster_name: zcs", "cluster_name: mail"), (DRBD, ":7788", ":7799")]
+    for node in lab.nodes:
+        for fault in faults:
+            edit(lab, node, *fault)
+    edit(lab, 1, ZCSMGR, "plug =", 'password = "n3w-s3cret"; plug =')
+    try:
+        notes = apply(lab, 1)["notes"]
+    finally:
+        for node in lab.nodes:
+            for path, old, new in faults:
+                edit(lab, node, path, new, old)
+    assert len([note for note in notes if note.startswith("left as it is")]) == 2
+    assert "n3w-s3cret" in text(lab, 2, IN_FORCE)
+
+
+def test_check_warns_of_heuristics_that_fail_on_the_active_node(lab):
+    for node in lab.nodes:
+        edit(lab, node, COROSYNC, "/opt/zimbra", "/opt/zimbra # the mail")
+    lab.exec(1, "corosync-cfgtool", "-R")
+    findings = json.loads(lab.zcsmgr(1, "--json", "check", check=False).stdout)
+    assert [one["node"] for one in findings if "heuristics fail" in one["text"]] == ["astapor"]
+
+
 def test_a_new_vip_needs_its_line_in_the_hosts_file_of_the_standby(lab):
     localconfig = "/opt/zimbra/conf/localconfig.xml"
     lab.exec(1, "mkdir", "-p", "/opt/zimbra/conf")
@@ -157,15 +189,6 @@ def test_a_service_that_the_operator_has_stopped_stays_stopped(lab):
     assert "nodiratime" in mount_options(lab)
 
 
-def test_a_service_that_does_not_start_gets_its_previous_configuration_back(lab):
-    before = text(lab, 1, ZCSMGR)
-    edit(lab, 1, ZCSMGR, '"ext4";', '"ext4"; options = "sb=77";')  # Only the mount finds that wrong.
-    apply(lab, 1, "CHANGE_UNDONE")
-    assert lab.service(1)["phase"] == "active" and "sb=77" in text(lab, 1, f"{ZCSMGR}.rejected")
-    assert {text(lab, node, path) for node in lab.nodes for path in (ZCSMGR, IN_FORCE)} == {before}
-    wait_ready(lab, OLD)
-
-
 BAD_EDITS = [
     (ZCSMGR, "watchdog =", "watchdgo =", "watchdgo"),
     (ZCSMGR, '"braavos"', '"bravos"', "names the node bravos"),
@@ -175,6 +198,14 @@ BAD_EDITS = [
     (ZCSMGR, 'plug = "braavos"', 'plug = "nobody"', "fencing braavos"),
     (ZCSMGR, "/dev/watchdog", "/dev/watchdog7", "/dev/watchdog7"),
     (ZCSMGR, "watchdog =", 'alerts = ( { command = "/etc/none"; } );\nwatchdog =', "command not found"),
+    (ZCSMGR, '[ "smtp" ]', '[ "smtp", "imap" ]', "would count as failed, and be restarted"),
+    (COROSYNC, "crypto_cipher", "crypto_ciper", "line 6: Corosync would ignore the unknown key "
+     "totem.crypto_ciper. Did you mean totem.crypto_cipher?"),
+    (COROSYNC, "aes256", "none", "cannot change encryption to off"),
+    (COROSYNC, "tls: off", "tls: off # for now", "comment as part of quorum.device.net.tls"),
+    (COROSYNC, "mode: sync", "mode: snyc", "must be one of on, off, sync"),
+    (COROSYNC, "/opt/zimbra", "/opt/zimbra2", "heuristics fail on the active node"),
+    (COROSYNC, "token: 3000", "token: 3000\nlink_mode: active", "cannot change totem.link_mode"),
     (COROSYNC, "token: 3000", "token: soon", "Corosync on astapor refuses"),
     (COROSYNC, "cluster_name: zcs", "cluster_name: mail", "totem.cluster_name from zcs to mail"),
     (COROSYNC, "10.77.2.2", "10.77.2.22", "ring1_addr from 10.77.2.2 to 10.77.2.22"),
@@ -185,6 +216,7 @@ BAD_EDITS = [
     (COROSYNC, OLD, f"{OLD}\nport: 5404", "no quorum server answers"),
     (DRBD, "net {", "net {{", "drbdadm"),
     (DRBD, "resource-and-stonith", "dont-care", "dont-care"),
+    (DRBD, "on braavos", "on bravos", "braavos: `drbdadm"),
     (DRBD, ":7788", ":7799", "a running pair cannot change"),
     (DRBD, "on braavos {\n\t\tdisk ", "on braavos {\n\t\tdisk /other", "a running pair cannot change"),
 ]
@@ -202,26 +234,6 @@ def test_an_invalid_or_unsafe_edit_changes_nothing(lab):
         assert running(lab) == before, new
 
 
-def test_the_command_on_the_wrong_node_keeps_the_edit(lab):
-    edit(lab, 2, ZCSMGR, "window = 600", "window = 700")
-    lab.exec(1, "touch", "-d", "yesterday", ZCSMGR)
-    assert "Repeat the command on braavos" in apply(lab, 1, "OBSTACLES")["obstacles"][0]["text"]
-    assert "window = 700" in text(lab, 2, ZCSMGR)
-    lab.exec(1, "touch", ZCSMGR)
-    apply(lab, 1)
-    assert "window = 600" in text(lab, 2, ZCSMGR)
-
-
-def test_wrong_files_on_the_peer_are_repaired(lab):
-    before = running(lab)
-    for damage in [("{", "{{"), ("7788", "7799")]:
-        for path in (ZCSMGR, COROSYNC, DRBD):
-            lab.put(2, path, text(lab, 2, path).replace(*damage))
-            lab.exec(1, "touch", path)
-        apply(lab, 1)
-        assert running(lab) == before
-
-
 def test_nothing_changes_in_maintenance_or_without_the_peer(lab):
     before = text(lab, 1, IN_FORCE)
     edit(lab, 1, ZCSMGR, *MOUNT_OPTION)
@@ -232,35 +244,3 @@ def test_nothing_changes_in_maintenance_or_without_the_peer(lab):
     lab.until("astapor misses its peer", lambda: not lab.status(1)["nodes"][1]["heard"])
     assert "must run on braavos" in apply(lab, 1, "OBSTACLES")["text"]
     assert text(lab, 1, IN_FORCE) == before
-
-
-# Runs the setup program, and kills it before it runs a command that ends in the given words.
-KILLED = """import os, sys
-sys.path.insert(0, os.path.join(os.path.dirname(sys.argv[1]), "setup"))
-import main
-from base.host import Host
-attempt = Host.attempt
-def attempt_or_die(host, *argv, **options):
-    if " ".join(argv).endswith(sys.argv[2]):
-        os.kill(os.getpid(), 9)
-    return attempt(host, *argv, **options)
-Host.attempt = attempt_or_die
-main.main(sys.argv[1], "copy-config", ["--apply", "--yes"])
-"""
-
-
-def test_a_killed_command_is_continued_on_either_node(lab):
-    write(lab.path("killed.py"), KILLED)
-    edit(lab, 1, ZCSMGR, *MOUNT_OPTION)
-    edit(lab, 1, COROSYNC, OLD, NEW)
-    for node, words in [(1, "/var/lib"), (1, "corosync-cfgtool -R"), (2, "restart corosync-qdevice"),
-                        (1, "corosync-quorumtool"), (2, "--json reload"), (1, "start zimbra")]:
-        with ssh_to(lab, 3 - node):
-            result = type_on(lab, node, f"python3 -B {lab.path('killed.py')} $(which zcsmgr) '{words}' || "
-                             "echo exit $?", timeout=300)
-        assert result.stdout.endswith("exit 137\n"), (words, result.stdout + result.stderr)
-        assert {address for one in lab.nodes for address in connected_to(lab, one)} != {OLD, NEW}
-    assert lab.service(1)["stopped"]
-    apply(lab, 2)
-    assert "nodiratime" in mount_options(lab)
-    wait_ready(lab, NEW)

@@ -3,7 +3,7 @@
 
 import signal
 
-from test_apply import COROSYNC, IN_FORCE, ZCSMGR, apply, edit, text
+from applying import COROSYNC, IN_FORCE, ZCSMGR, apply, edit, text
 
 LAB = {"mode": "third-vote", "nodes": 3, "token": 3000}
 

@@ -13,6 +13,7 @@ from base.outcome import Failure, Interrupted, Refusal
 from base.units import format_duration
 
 DRY_RUN = "Dry run: nothing was changed."
+REPEAT = "\nFix the cause, and repeat the command to continue"
 REPORT_AFTER_S = 10
 
 
@@ -79,5 +80,4 @@ class Plan:
         except (Interrupted, Refusal):
             raise
         except Failure as failure:
-            text = f"{failure}\nFix the cause, and repeat the command to continue"
-            raise type(failure)(text, failure.code) from None
+            raise type(failure)(f"{failure}{REPEAT}", failure.code) from None

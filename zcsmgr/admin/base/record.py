@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a verb remembers between runs: its answers, what it has made, and how to undo that.
 
-A record is a JSON object in /var/lib/zcsmgr, on the node where the command was typed. It has no passwords.
+A record is a JSON object in /var/lib/zcsmgr, on the node where the command was typed. It has no passwords,
+except for the one in verbs/copy_config/transaction.py.
   "format": 1
   "answers": the verb's own
   "marks": facts that cannot be seen on a machine, such as that a disk was empty before it got metadata

@@ -28,7 +28,8 @@ class Review:
                                    "waivable": check in WAIVABLE})
 
     def note(self, text: str) -> None:
-        self.notes.append(text)
+        if text not in self.notes:
+            self.notes.append(text)
 
     @contextmanager
     def collecting(self, check: str, host: Optional[Host] = None) -> Iterator[None]:

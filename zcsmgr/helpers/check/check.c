@@ -116,10 +116,8 @@ static bool can_read_rtc(void)
 	return seconds[0] != '\0';
 }
 
-/* Reads the file for the given node; node NULL: for this one. check->config is NULL if the file is
-   invalid. */
-static struct check *open_check(const char *config_path, const char *node, bool json, FILE *out,
-				struct config_error *error)
+struct check *check_open(const char *config_path, const char *node, bool json, FILE *out,
+			 struct config_error *error)
 {
 	struct check *check = mmap(NULL, sizeof(*check), PROT_READ | PROT_WRITE,
 				   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -138,7 +136,7 @@ static struct check *open_check(const char *config_path, const char *node, bool 
 	return check;
 }
 
-static void close_check(struct check *check)
+void check_close(struct check *check)
 {
 	json_decref(check->findings);
 	free(check->config);
@@ -149,7 +147,7 @@ int check_run(const char *config_path, const char *node, const char *socket, enu
 	      FILE *out)
 {
 	struct config_error error;
-	struct check *check = open_check(config_path, node, form == CHECK_FORM_JSON, out, &error);
+	struct check *check = check_open(config_path, node, form == CHECK_FORM_JSON, out, &error);
 	int code;
 
 	check->brief = form == CHECK_FORM_BRIEF;
@@ -161,7 +159,7 @@ int check_run(const char *config_path, const char *node, const char *socket, enu
 	} else {
 		code = refuse(check, config_path, error.text);
 	}
-	close_check(check);
+	check_close(check);
 	return code;
 }
 
@@ -192,7 +190,7 @@ static json_t *list_agents_off(const struct check *check)
 int check_tell_host(const char *config_path, const char *node, FILE *out)
 {
 	struct config_error error;
-	struct check *check = open_check(config_path, node, true, out, &error);
+	struct check *check = check_open(config_path, node, true, out, &error);
 	char digest[CONFIG_DIGEST_TEXT_SIZE] = "";
 	json_auto_t *host = NULL;
 
@@ -216,6 +214,6 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 			check_snapshot_runs_here(check->config, SNAPSHOT_RUNS_DIRECTORY));
 		json_object_set_new(host, "timers", check_timers_here(check));
 	}
-	close_check(check);
+	check_close(check);
 	return print_host(host, out);
 }

@@ -6,6 +6,7 @@
 #include "check_subjects.h"
 #include "clocks.h"
 #include "findings.h"
+#include "health_checks.h"
 #include "host_same_files.h"
 #include "process.h"
 #include "redact.h"
@@ -16,7 +17,7 @@
 #include "systemd_needs.h"
 #endif
 
-enum { VALIDATE_MS = 20 * 1000 };
+enum { VALIDATE_MS = 20 * 1000, REPORT_MS = 500 /* for a monitor to report its timeout */ };
 
 /* Sends each finding from the child to its parent. */
 struct child_report {
@@ -89,6 +90,45 @@ void check_service_resource(struct check *check, const struct service_config *se
 				 "above 0, or add 'checks'");
 	if (json_array_size(check->findings) == before)
 		check_report_add(check, FINDING_OK, object, "no problems found");
+}
+
+/* Runs in the child. data is a struct driver_context. */
+static void monitor(int fd, void *data)
+{
+	struct driver_context *context = data;
+	struct health_memory memory = {0};
+	char failed[HEALTH_TEXT_SIZE];
+	enum verdict verdict = driver_find(context->resource->type)->monitor(context);
+
+	if (verdict == VERDICT_OK && context->resource->checks.count > 0 &&
+	    health_checks_run(context, &memory, context->deadline_ms, failed) > HEALTH_BUSY) {
+		driver_say(context, "health check failed: %s", failed);
+		verdict = VERDICT_FAILED;
+	}
+	redact_resource(context->resource, context->text);
+	if (verdict != VERDICT_OK)
+		check_child_report(fd, FINDING_ERROR,
+				   "the running resource would count as failed, and be restarted: "
+				   "%s. Correct its checks, or start the server that they expect",
+				   context->text);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
+}
+
+void check_service_health(struct check *check, const struct service_config *service, int index)
+{
+	uint32_t timeout_ms = service->resources[index].monitor_timeout_ms;
+	struct driver_context context = {
+		.node = check->node,
+		.service = service,
+		.resource = &service->resources[index],
+		.deadline_ms = monotonic_ms() + timeout_ms,
+		.timeout_ms = timeout_ms,
+		.fd = PROCESS_FD,
+	};
+	char object[2 * CONFIG_NAME_SIZE + 2];
+
+	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
+	check_child_run(check, object, monitor, &context, timeout_ms + REPORT_MS);
 }
 
 /* ---- needs ---------------------------------------------------------------------------------- */

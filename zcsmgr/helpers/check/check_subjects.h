@@ -10,6 +10,8 @@
 
 void check_services(struct check *check);
 void check_service_resource(struct check *check, const struct service_config *service, int index);
+/* Runs the monitor and the health checks of a resource once. The resource must be up here. */
+void check_service_health(struct check *check, const struct service_config *service, int index);
 void check_needs(struct check *check, struct service_config *service);
 
 /* Whether `zcsmgr verify` has found differences that are not repaired yet. */
@@ -101,6 +103,12 @@ void check_adoption(struct check *check);
 void check_nodes(struct check *check, const char *socket);
 
 /* ---- shared helpers ------------------------------------------------------------------------- */
+
+/* Queries Corosync, and reads the file for the given node; node NULL: for this one. check->config
+   is NULL if the file is invalid. */
+struct check *check_open(const char *config_path, const char *node, bool json, FILE *out,
+			 struct config_error *error);
+void check_close(struct check *check);
 
 /*
  * Runs a function in a child. Reports its findings under object, and an error if it hangs or exits

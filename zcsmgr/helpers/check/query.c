@@ -29,13 +29,13 @@ static json_t *describe_agent(const char *agent, char **names)
 	return json_pack("{s:s?, s:o}", "flaw", agent_kind_flaw(agent), "options", options);
 }
 
-static struct config *read_config(const char *node, struct config_error *error)
+static struct config *read_config(struct config_error *error)
 {
 	static char text[CONFIG_FILE_SIZE + 1];
 	size_t size = fread(text, 1, sizeof(text), stdin);
 
 	if (size <= CONFIG_FILE_SIZE)
-		return config_parse("zcsmgr.conf", text, size, node, error);
+		return config_parse("zcsmgr.conf", text, size, NULL, error);
 	snprintf(error->text, sizeof(error->text), "zcsmgr.conf is larger than the limit of %d KiB",
 		 CONFIG_FILE_SIZE / 1024);
 	return NULL;
@@ -79,7 +79,7 @@ static json_t *check_config(const char *node)
 {
 	struct config_error error;
 	struct check check = {
-		.config = read_config(NULL, &error),
+		.config = read_config(&error),
 		.out = stdout,
 		.json = true,
 		.all_nodes_run = true,
@@ -97,18 +97,6 @@ static json_t *check_config(const char *node)
 	free(check.config);
 	return json_pack("{s:o, s:b, s:o}", "errors", errors, "has_secrets", has_secrets, "guests",
 			 guests);
-}
-
-static json_t *check_parts(const char *node, char **parts)
-{
-	struct config_error error;
-	struct config *config = read_config(node, &error);
-	json_t *answer = config ? query_change_parts(config, node, parts) : NULL;
-
-	if (!config)
-		fprintf(stderr, "%s\n", error.text);
-	free(config);
-	return answer;
 }
 
 static json_t *describe_round_trip(double ms)
@@ -140,10 +128,10 @@ int query_run(int count, char **arguments)
 		answer = describe_round_trip(strtod(arguments[1], NULL));
 	} else if (count == 3 && strcmp(arguments[0], "stacks") == 0) {
 		answer = query_change_stacks(arguments[1], arguments[2]);
-	} else if (count >= 2 && strcmp(arguments[0], "parts") == 0) {
-		answer = check_parts(arguments[1], &arguments[2]);
-	} else if (count == 1 && strcmp(arguments[0], "quorum-client") == 0) {
-		answer = query_change_quorum_client();
+	} else if (count >= 3 && strcmp(arguments[0], "parts") == 0) {
+		answer = query_change_parts(arguments[1], arguments[2], &arguments[3]);
+	} else if (count == 2 && strcmp(arguments[0], "quorum-client") == 0) {
+		answer = query_change_quorum_client(arguments[1]);
 	} else {
 		fputs("unknown query; install the same version of zcsmgr on all nodes\n", stderr);
 		return EX_USAGE;

@@ -28,13 +28,16 @@
  * stacks IN_FORCE EDITED, the paths of two versions of zcsmgr.conf
  *     {"changed": [SERVICE...] that are added, removed, or get another stack,
  *      "need_stop": those of them that cannot take the change while they run,
+ *      "kept": ["SERVICE/RESOURCE"...] that differ at most in how they are monitored or started,
  *      "exposure": how non-root users can read or change EDITED, or ""}
  *
- * parts NODE PART..., with an edited zcsmgr.conf on standard input
- *     {"findings": as of `zcsmgr check` on this host, whose name is NODE}
- *     PART is "alerts", "watchdog", "fencing NODE" or "SERVICE/RESOURCE".
+ * parts CONFIG NODE PART...
+ *     {"findings": as of `zcsmgr check` with that zcsmgr.conf on this host, whose name is NODE}
+ *     PART is "alerts", "fencing NODE", "SERVICE/RESOURCE", "monitor SERVICE/RESOURCE", or
+ *     "settings": the quick checks of the cluster's settings. "KEY=MILLISECONDS" makes the later
+ *     parts assume that time of corosync.conf.
  *
- * quorum-client
+ * quorum-client CONFIG
  *     {"is_current": whether corosync-qdevice is running, with the settings that Corosync has}
  */
 #ifndef ZCSMGR_QUERY_H

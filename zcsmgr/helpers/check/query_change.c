@@ -3,22 +3,32 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include "check_subjects.h"
 #include "config_guard.h"
 #include "config_load.h"
 #include "host.h"
 
+static void list_kept(json_t *kept, const struct service_config *old,
+		      const struct service_config *edited)
+{
+	for (unsigned i = 0; i < old->resource_count && i < edited->resource_count; i++)
+		if (config_same_resource(&old->resources[i], &edited->resources[i]))
+			json_array_append_new(
+				kept, json_sprintf("%s/%s", old->name, edited->resources[i].name));
+}
+
 static json_t *compare_stacks(const struct config *in_force, const struct config *edited)
 {
-	json_t *changed = json_array(), *need_stop = json_array();
+	json_t *changed = json_array(), *need_stop = json_array(), *kept = json_array();
 	char exposure[1024];
 
 	array_each(old, in_force->services, in_force->service_count) {
 		int index = config_find_service(edited, old->name);
 		bool needs_stop = index < 0 || !config_stacks_fit(old, &edited->services[index]);
 
+		if (index >= 0)
+			list_kept(kept, old, &edited->services[index]);
 		if (needs_stop)
 			json_array_append_new(need_stop, json_string(old->name));
 		if (needs_stop || old->resource_count != edited->services[index].resource_count)
@@ -28,8 +38,8 @@ static json_t *compare_stacks(const struct config *in_force, const struct config
 		if (config_find_service(in_force, edited->services[i].name) < 0)
 			json_array_append_new(changed, json_string(edited->services[i].name));
 	config_guard_file(edited, exposure, sizeof(exposure));
-	return json_pack("{s:o, s:o, s:s}", "changed", changed, "need_stop", need_stop, "exposure",
-			 exposure);
+	return json_pack("{s:o, s:o, s:o, s:s}", "changed", changed, "need_stop", need_stop, "kept",
+			 kept, "exposure", exposure);
 }
 
 json_t *query_change_stacks(const char *in_force_path, const char *edited_path)
@@ -46,62 +56,92 @@ json_t *query_change_stacks(const char *in_force_path, const char *edited_path)
 	return answer;
 }
 
-static void check_named_resource(struct check *check, char *part)
+static void validate(struct check *check, const struct service_config *service, int index)
 {
-	int index = config_find_service(check->config, strsep(&part, "/"));
+	check_service_resource(check, service, index);
+	if (service->resources[index].type == RESOURCE_ZIMBRA)
+		json_array_append_new(check->findings,
+				      host_server_name_check(service, check->node));
+}
+
+/* path: "SERVICE/RESOURCE". Does nothing if this node has no such resource. */
+static void check_named_resource(struct check *check, char *path,
+				 void (*run)(struct check *, const struct service_config *, int))
+{
+	int index = config_find_service(check->config, strsep(&path, "/"));
 	const struct service_config *service = index < 0 ? NULL : &check->config->services[index];
 
-	if (!service || !part || !config_has_node(service, check->node))
+	if (!service || !path || !config_has_node(service, check->node))
 		return;
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		if (strcmp(service->resources[i].name, part) != 0)
-			continue;
-		check_service_resource(check, service, (int)i);
-		if (service->resources[i].type == RESOURCE_ZIMBRA)
-			json_array_append_new(check->findings,
-					      host_server_name_check(service, check->node));
-	}
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (strcmp(service->resources[i].name, path) == 0)
+			run(check, service, (int)i);
 }
 
-json_t *query_change_parts(struct config *edited, const char *node, char **parts)
+/* Assumes that the fence agents answer: only those that change are asked. */
+static void check_settings(struct check *check)
 {
-	static const char fencing[] = "fencing ";
-	struct check check = {.config = edited,
-			      .out = stdout,
-			      .json = true,
-			      .all_nodes_run = true,
-			      .before_change = true,
-			      .findings = json_array()};
-
-	snprintf(check.node, sizeof(check.node), "%s", node);
-	for (; *parts; parts++) {
-		if (strcmp(*parts, "alerts") == 0)
-			check_alerts(&check);
-		else if (strcmp(*parts, "watchdog") == 0)
-			check_watchdog(&check);
-		else if (strncmp(*parts, fencing, strlen(fencing)) == 0)
-			check_node_agents(&check, *parts + strlen(fencing));
-		else
-			check_named_resource(&check, *parts);
-	}
-	return json_pack("{s:o}", "findings", check.findings);
+	array_each(service, check->config->services, check->config->service_count)
+		if (config_has_node(service, check->node))
+			check_needs(check, service);
+	check_address(check);
+	check_watchdog(check);
+	check_mode(check, true);
+	check_power_loss(check);
+	check_stalls(check);
+	check_gateway(check);
 }
 
-json_t *query_change_quorum_client(void)
+static void assume_time(struct cluster_info *info, const char *part)
 {
-	/* Shared memory, because a child process asks Corosync. */
-	struct check *check = mmap(NULL, sizeof(*check), PROT_READ | PROT_WRITE,
-				   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	json_t *answer;
+	if (sscanf(part, "totem.token=%u", &info->token_ms) == 1)
+		info->consensus_ms = info->token_ms * 6 / 5; /* Corosync's default */
+	sscanf(part, "quorum.device.timeout=%u", &info->qdevice_ms);
+	sscanf(part, "quorum.device.sync_timeout=%u", &info->qdevice_sync_ms);
+}
 
-	if (check == MAP_FAILED) {
-		perror("mmap");
-		return NULL;
-	}
-	*check = (struct check){.out = stdout, .json = true, .findings = json_array()};
-	check_corosync_query(check);
-	answer = json_pack("{s:b}", "is_current", check_premises_client_is_current(check));
-	json_decref(check->findings);
-	munmap(check, sizeof(*check));
+static void check_part(struct check *check, char *part)
+{
+	static const char fencing[] = "fencing ", monitor[] = "monitor ";
+
+	if (strcmp(part, "alerts") == 0)
+		check_alerts(check);
+	else if (strcmp(part, "settings") == 0)
+		check_settings(check);
+	else if (strncmp(part, fencing, strlen(fencing)) == 0)
+		check_node_agents(check, part + strlen(fencing));
+	else if (strncmp(part, monitor, strlen(monitor)) == 0)
+		check_named_resource(check, part + strlen(monitor), check_service_health);
+	else if (strchr(part, '='))
+		assume_time(&check->corosync, part);
+	else
+		check_named_resource(check, part, validate);
+}
+
+json_t *query_change_parts(const char *config_path, const char *node, char **parts)
+{
+	struct config_error error;
+	struct check *check = check_open(config_path, node, true, stdout, &error);
+	json_t *answer = NULL;
+
+	check->all_nodes_run = true;
+	check->before_change = true;
+	for (; check->config && *parts; parts++)
+		check_part(check, *parts);
+	if (check->config)
+		answer = json_pack("{s:O}", "findings", check->findings);
+	else
+		fprintf(stderr, "%s\n", error.text);
+	check_close(check);
+	return answer;
+}
+
+json_t *query_change_quorum_client(const char *config_path)
+{
+	struct config_error error;
+	struct check *check = check_open(config_path, NULL, true, stdout, &error);
+	json_t *answer = json_pack("{s:b}", "is_current", check_premises_client_is_current(check));
+
+	check_close(check);
 	return answer;
 }

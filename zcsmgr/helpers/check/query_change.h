@@ -6,11 +6,9 @@
 
 #include <jansson.h>
 
-#include "config.h"
-
 json_t *query_change_stacks(const char *in_force_path, const char *edited_path);
 /* parts ends with NULL. */
-json_t *query_change_parts(struct config *edited, const char *node, char **parts);
-json_t *query_change_quorum_client(void);
+json_t *query_change_parts(const char *config_path, const char *node, char **parts);
+json_t *query_change_quorum_client(const char *config_path);
 
 #endif

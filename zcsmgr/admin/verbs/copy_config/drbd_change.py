@@ -4,15 +4,17 @@
 `drbdadm adjust` would also detach a disk, or connect replicas that zcsmgr keeps apart. So it runs only if its
 dry run lists nothing but options."""
 import re
-from typing import List, Sequence
+from typing import List, Set
 
 from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import Action, never
-from node import cluster, corosync, drbd
+from node import cluster, drbd
 from verbs.copy_config.job import Job
 
 SETS_OPTIONS = re.compile(r"\s*\S*drbdsetup\S* (net|disk|resource|peer-device)-options ")
+SIZE = re.compile(r"(\d+)([kmg]?)")
+KIB_OF = {"": 1, "k": 1, "m": 1 << 10, "g": 1 << 20}
 
 
 def _pending(host: Host, resource: str) -> List[str]:
@@ -22,61 +24,89 @@ def _pending(host: Host, resource: str) -> List[str]:
             if line.strip()]
 
 
-def _refusal(resource: str) -> Refusal:
-    return Refusal(f"the edit of {resource} changes a disk, a device or an address, which a running pair "
-                   "cannot change. Undo that edit; changes.md has the procedure for new addresses")
+def _is_same(wanted: str, shown: str) -> bool:
+    """drbdsetup shows sizes in KiB, with or without that unit."""
+    def normal(value: str) -> str:
+        size = SIZE.fullmatch(value.lower())
+        return str(int(size[1]) * KIB_OF[size[2]]) if size else value.lower()
+    return normal(wanted) == normal(shown)
 
 
-def _require_only_options(host: Host, resource: str) -> None:
-    if not all(map(SETS_OPTIONS.match, _pending(host, resource))):
-        raise _refusal(resource)
+def _unmet(host: Host, resource: str) -> Set[str]:
+    """The options of the host's files that have another value in the kernel, such as "al-extents 65534"."""
+    wanted = re.findall(r"--(?!shared-secret)([\w-]+)=(\S+)", " ".join(_pending(host, resource)))
+    shown = re.findall(r'([\w-]+)\s+"?([^\s;"]+)"?;',
+                       host.run("drbdsetup", "show", resource, "--show-defaults"))
+    return {f"{name} {value}" for name, value in wanted
+            if not any(key == name and _is_same(value, other) for key, other in shown)}
 
 
-def _changes_disk_of(peer: Host, here: Host, resource: str) -> bool:
-    """A dry run on this node ignores the peer's disk. The peer's file shows that disk, unless the file is
-    itself wrong; then _adjust() finds a change after the copy."""
-    dry_run = peer.attempt("drbdadm", "--dry-run", "adjust", resource)
-    return (dry_run.code == 0 and all(map(SETS_OPTIONS.match, dry_run.output.splitlines())) and
-            drbd.section(here, resource, peer.uname) != drbd.section(peer, resource, peer.uname))
+def find_lost_edits(job: Job, peer: Host) -> List[str]:
+    """The edits of the peer's files that are not in force, and that the copy would overwrite. An option that
+    the kernel has corrected is not in force either, but both nodes have it. Raises ValueError if drbdadm
+    refuses the peer's files."""
+    lost = []
+    for resource in cluster.drbd_resources(job.layout["services"]):
+        if not drbd.state(peer, resource).is_connected:
+            continue
+        try:
+            pending = _pending(peer, resource)
+        except Failure as failure:
+            raise ValueError(failure) from None
+        if pending and pending != _require_only_options(job.staged[peer], resource):
+            unmet = _unmet(peer, resource)
+            lost += sorted(unmet - _unmet(job.staged[peer], resource)) if unmet else [pending[0]]
+    return lost
 
 
-def _adjust(host: Host, resource: str) -> Action:
-    def apply() -> None:
-        if not drbd.state(host, resource).is_connected:
-            raise Failure(f"{resource} is no longer connected; see `zcsmgr status`")
-        _require_only_options(host, resource)
-        host.run("drbdadm", "adjust", resource)
-        left = _pending(host, resource)
-        if left:
-            raise Failure(f"DRBD on {host.name} has not taken all of these options: {left[0]}")
-    return Action(host, f"drbdadm adjust {resource}", never, apply)
+def _require_only_options(host: Host, resource: str) -> List[str]:
+    try:
+        pending = _pending(host, resource)
+    except Failure as failure:
+        raise Refusal(str(failure), "BAD_CONFIG") from None
+    if not all(map(SETS_OPTIONS.match, pending)):
+        raise Refusal(f"the edit of {resource} changes a disk, a device or an address, which a running pair "
+                      "cannot change. Undo that edit; changes.md has the procedure for new addresses")
+    return pending
 
 
 class DrbdChange:
-    def __init__(self, job: Job, copied: Sequence[str]) -> None:
-        self._job = job
-        self._is_copied = bool(set(copied) - {corosync.CONFIG, corosync.AUTHKEY, cluster.CONFIG,
-                                              *job.layout["alerts"]})
+    def __init__(self, job: Job) -> None:
+        self._job, self._is_edited = job, bool(job.edited & job.drbd_files)
         self.actions: List[Action] = []
         self.resources: List[str] = []  # those that are adjusted
         for service in job.layout["services"]:
             for resource in cluster.drbd_resources([service]):
-                with job.review.collecting("drbd"):
-                    self._plan(resource, [job.nodes[node] for node in service["nodes"]])
+                self._plan(resource, [job.nodes[node] for node in service["nodes"]])
 
     def _plan(self, resource: str, hosts: List[Host]) -> None:
-        here, states = self._job.here, [drbd.state(host, resource) for host in hosts]
+        if self._is_edited if self._job.transaction.undoing else self._try(resource, hosts):
+            self.resources.append(resource)
+            self.actions += [self._adjust(host, resource) for host in hosts]
+
+    def _try(self, resource: str, hosts: List[Host]) -> bool:
+        """Returns whether the resource is to be adjusted."""
+        job, states = self._job, [drbd.state(host, resource) for host in hosts]
         if not all(state.is_connected and state.is_attached for state in states):
-            if self._is_copied:
+            if self._is_edited:
                 raise Refusal(f"DRBD's options can change only while both replicas of {resource} are "
                               "connected. See `zcsmgr status`")
-            self._job.review.note(f"{resource} is not connected, so its options are left as they are")
-            return
-        for host in hosts:
-            if host is here or not self._is_copied:
-                _require_only_options(host, resource)
-            elif _changes_disk_of(host, here, resource):
-                raise _refusal(resource)
-        if self._is_copied or any(_pending(host, resource) for host in hosts):
-            self.resources.append(resource)
-            self.actions += [_adjust(host, resource) for host in hosts]
+            job.review.note(f"{resource} is not connected, so its options are left as they are")
+            return False
+        is_pending = any([_require_only_options(job.staged[host], resource) for host in hosts])
+        if is_pending and not self._is_edited:
+            job.review.note(f"the files of {resource} are not copied, so its options have no previous "
+                            "version to go back to")
+        return is_pending or self._is_edited
+
+    def _adjust(self, host: Host, resource: str) -> Action:
+        def apply() -> None:
+            if not _require_only_options(host, resource):
+                return
+            host.run("drbdadm", "adjust", resource)
+            if _pending(host, resource):  # The kernel lowers some values to what the disk allows.
+                text = (f"DRBD on {host.name} has corrected {', '.join(sorted(_unmet(host, resource)))}"
+                        f"; `drbdsetup show {resource}` has the values in force")
+                self._job.review.note(text)
+                self._job.changes.console.paragraph(text, "    ")
+        return Action(host, f"drbdadm adjust {resource}", never, apply)

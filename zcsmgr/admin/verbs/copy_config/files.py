@@ -1,15 +1,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Compares and copies the files by the rules of a plain `zcsmgr copy-config`, over the open ssh session.
+"""Copies the edited files by the rules of a plain `zcsmgr copy-config`, and puts the previous ones back.
 
-zcsmgr/cli/copy_config/config_files.h describes the requests."""
+zcsmgr/cli/copy_config/config_files.h describes the requests, which use the open ssh session."""
+import difflib
 import json
-from typing import List
+from typing import Callable, List
 
 from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import Action, never
 from node.cluster import CONFIG, Json
 from verbs.copy_config.job import Job
+
+REJECTED = ".rejected"
+NAMED = 5  # so many settings or lines
 
 
 def _request(peer: Host, **request: object) -> Json:
@@ -19,38 +23,75 @@ def _request(peer: Host, **request: object) -> Json:
 class Copy:
     """The files that one peer lacks."""
 
-    def __init__(self, job: Job, peer: Host) -> None:
-        self._job, self._peer = job, peer
-        result = job.here.attempt(job.here.zcsmgr[0], "config-compare", peer.name,
-                                  stdin=json.dumps(_request(peer, read=job.layout["files"])))
+    def __init__(self, here: Host, peer: Host, paths: List[str]) -> None:
+        self._here, self.peer = here, peer
+        result = here.attempt(here.zcsmgr[0], "config-compare", peer.name,
+                              stdin=json.dumps(_request(peer, read=paths)))
         answer = result.parsed(Failure(f"cannot compare the files with {peer.name}: {result.message}"))
         if result.code != 0:
             raise Refusal(answer["text"], answer["code"])
         self._files: List[Json] = answer["files"]
         self._writes: List[Json] = answer["writes"]
+        self.withheld: str = answer.get("withheld", "")  # why DRBD's files are not copied
         self.paths: List[str] = [file["path"] for file in self._writes]
 
-    def check(self) -> None:
-        """Protects an edit on the peer from a command that was typed on the wrong node."""
+    def check(self, job: Job, find_lost_edits: Callable[[Job, Host, str], List[str]]) -> None:
+        """Protects another administrator's edit on the peer. No program shows whether a comment, a key or a
+        script is in force, so a newer file counts as edited too."""
         for file in self._files:
-            if file["state"] == "different, newer there":
-                self._job.review.obstacle(
-                    "newer", self._peer, f"{file['path']} is newer than on {self._job.here.name}. Repeat the "
-                    f"command on {self._peer.name}. To discard that edit instead, first run "
-                    f"`touch {file['path']}` on {self._job.here.name}")
-            elif file["state"] == "not copied":
-                self._job.review.note(f"{file['path']} is not copied: {file['text']}")
+            path = file["path"]
+            if file["state"] == "not copied":
+                job.review.note(f"{path} is not copied: {file['text']}")
+            if not file["state"].startswith("different") or (job.transaction.is_resumed and self.peer.read(
+                    path) in (job.transaction.previous.get(path), job.transaction.edited.get(path))):
+                continue
+            try:
+                lost = ", ".join(find_lost_edits(job, self.peer, path)[:NAMED])
+            except ValueError:
+                lost = "it is invalid there"
+            if lost or file["state"] == "different, newer there":
+                job.review.obstacle(
+                    "newer", self.peer, f"{path} has an edit that {job.here.name} lacks: "
+                    f"{lost or 'it is newer there'}. Repeat the command on {self.peer.name}. If both nodes "
+                    f"have edits, make that one on {job.here.name} too. To discard it, first run "
+                    f"`zcsmgr copy-config` on {job.here.name}")
 
     def _write(self) -> None:
-        error = _request(self._peer, write=self._writes)["text"]
+        error = _request(self.peer, write=self._writes)["text"]
         if error:
-            raise Failure(f"{self._peer.name} failed to write {error}", "NOT_WRITTEN")
-        self._peer.flush()
+            raise Failure(f"{self.peer.name} failed to write {error}", "NOT_WRITTEN")
+        self.peer.flush()
 
     def actions(self) -> List[Action]:
         """The reload shows the changes of zcsmgr.conf, by setting."""
         shown = [line for file in self._files if file["path"] in self.paths
                  for line in (f"{file['path']}: {file['state']}",
                               *(file.get("lines", []) if file["path"] != CONFIG else []))]
-        return [Action(self._peer, f"(copy from {self._job.here.name}; keep each replaced file as FILE.old)",
+        return [Action(self.peer, f"(copy from {self._here.name}; keep each replaced file as FILE.old)",
                        never, self._write, "\n".join(shown))] if self.paths else []
+
+
+def restore(job: Job, host: Host) -> Action:
+    """The edit is kept on its node. So is anything that somebody has written to a file since."""
+    previous, edited = job.transaction.previous, job.transaction.edited
+
+    def apply() -> None:
+        for path in edited:
+            installed, text = host.describe(path), host.text(path)
+            if text == previous[path]:
+                continue
+            if host is job.here or text != edited[path]:
+                host.write(path + REJECTED, text, 0o600)
+            host.write(path, previous[path], installed.mode if installed else 0o600)
+    return Action(host, f"(restore {', '.join(sorted(job.edited))})", never, apply)
+
+
+def describe_edit(job: Job) -> str:
+    """Names the changed lines of the rejected files, without their text, which may be secret."""
+    places = []
+    for path in sorted(job.edited):
+        matcher = difflib.SequenceMatcher(None, job.transaction.previous[path].split("\n"),
+                                          job.transaction.edited[path].split("\n"))
+        lines = [str(first + 1) for kind, _, _, first, _ in matcher.get_opcodes() if kind != "equal"]
+        places.append(f"{path}{REJECTED}, at line {', '.join(lines[:NAMED])}")
+    return " and in ".join(places)
