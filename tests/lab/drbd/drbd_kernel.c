@@ -18,8 +18,9 @@
  * Of 9 (9.2.16) it models where that differs for two nodes: a Secondary whose Primary vanishes is
  * only Consistent for a moment (standin_alone.c), a connection outlives its disconnect, commands
  * take a resource or a minor but not either, `drbdadm outdate` fails, the handler is told which
- * peer it is about and asked once for a promotion, events2 has more keys. It does not model more
- * than one peer, quorum, or auto-promote.
+ * peer it is about and asked once for a promotion, events2 has more keys, node ids are derived
+ * from the addresses unless they are written, and the metadata refuse another id than their first.
+ * It does not model more than one peer, quorum, or auto-promote.
  *
  * Does not model: other handlers, several volumes, stacking, two primaries, after-split-brain
  * policies, online verify, resize, `--force` but of a promotion without peer, stable storage (a

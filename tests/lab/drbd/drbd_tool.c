@@ -255,7 +255,7 @@ static void dump_host(const struct standin_config *config, const struct standin_
 {
 	printf("    on %s {\n", host->name);
 	if (version == 9)
-		printf("        node-id %d;\n", (int)(host - config->hosts));
+		printf("        node-id %d;\n", host->node_id);
 	dump_host_options(config);
 	printf("        device           %s minor %u;\n"
 	       "        disk             %s;\n"
@@ -370,6 +370,7 @@ static const struct {
 	{"disconnect", BY_NAME},
 	{"status", BY_NAME},
 	{"create-md", ONLY_METADATA},
+	{"dump-md", ONLY_METADATA},
 };
 
 static const struct {

@@ -112,6 +112,7 @@ struct metadata {
 	uint64_t size; /* of the disk, in bytes */
 	uint64_t uuid[UUIDS];
 	unsigned flags;
+	int node_id, peer_node_id; /* 9: STANDIN_NO_ID until the first attach */
 };
 
 struct state {
@@ -159,6 +160,7 @@ struct resource {
 	struct standin_config config; /* as of up, adjust, attach, connect */
 	bool exists;		      /* known to the kernel (new-resource, new-minor) */
 	bool net;		      /* has a connection configuration */
+	int node_id, peer_node_id;    /* 9: as of new-resource */
 	struct state state;
 	bool state_sent; /* the handshake is under way: no other state changes */
 	bool busy;	 /* a command changes the state: no handshake */

@@ -278,7 +278,7 @@ static bool is_peer_device(const struct call *call)
 	const struct resource *resource = call->resource;
 
 	return resource && resource->has_peer && call->volume && strcmp(call->volume, "0") == 0 &&
-	       atoi(call->peer) == 1 - resource->config.self;
+	       atoi(call->peer) == resource->peer_node_id;
 }
 
 static int show_generations(const struct call *call)
@@ -361,11 +361,18 @@ static int show_config(const struct call *call)
 		return 10;
 	client_print(call->client, 1, "resource %s {\n", call->object);
 	show_options(call, nine ? STANDIN_RESOURCE : STANDIN_NET, "    ");
-	client_print(call->client, 1, "    _this_host {\n        volume 0 {\n");
+	client_print(call->client, 1, "    _this_host {\n");
+	if (nine)
+		client_print(call->client, 1, "        node-id\t\t\t%d;\n",
+			     call->resource->node_id);
+	client_print(call->client, 1, "        volume 0 {\n");
+	if (call->resource->image >= 0)
+		client_print(call->client, 1, "            meta-disk\t\t\tinternal;\n");
 	show_options(call, STANDIN_DISK, "            ");
 	client_print(call->client, 1, "        }\n    }\n");
 	if (nine) {
-		client_print(call->client, 1, "    connection {\n");
+		client_print(call->client, 1, "    connection {\n        _peer_node_id %d;\n",
+			     call->resource->peer_node_id);
 		show_options(call, STANDIN_NET, "        ");
 		client_print(call->client, 1, "    }\n");
 	}
@@ -443,6 +450,23 @@ static int change_metadata(const struct call *call, struct metadata *md)
 	return metadata_write(call->object, md) ? 20 : 0;
 }
 
+/* Only the part with the node ids. */
+static int dump_metadata(const struct call *call, const struct metadata *md)
+{
+	if (md->flags & MD_PRIMARY) {
+		client_print(call->client, 2,
+			     "Found meta data is \"unclean\", please apply-al first\n");
+		if (!call->force)
+			return 1;
+	}
+	client_print(call->client, 1, "version \"v09\";\n\nmax-peers 1;\nnode-id %d;\n",
+		     md->node_id);
+	for (int id = 0; id < 32; id++)
+		client_print(call->client, 1, "peer[%d] {\n    bitmap-index %d;\n}\n", id,
+			     id == md->peer_node_id ? 0 : -1);
+	return 0;
+}
+
 static int on_metadata(const struct call *call)
 {
 	struct metadata md;
@@ -466,6 +490,8 @@ static int on_metadata(const struct call *call)
 		print_generations(call, &md);
 	else if (strcmp(call->verb, "dstate") == 0)
 		client_print(call->client, 1, "%s/DUnknown\n", disk_name(metadata_disk(&md)));
+	else if (strcmp(call->verb, "dump-md") == 0 && kernel.version == 9)
+		return dump_metadata(call, &md);
 	else
 		return change_metadata(call, &md);
 	return 0;

@@ -427,6 +427,7 @@ static int on_host(struct reader *reader, struct standin_config *config)
 	if (config->host_count == STANDIN_HOSTS)
 		return refuse(reader, "more than %d 'on' sections", STANDIN_HOSTS);
 	host = &config->hosts[config->host_count++];
+	host->node_id = STANDIN_NO_ID;
 	if (word(reader, host->name, sizeof(host->name)) || expect(reader, "{"))
 		return -1;
 	for (;;) {
@@ -436,6 +437,12 @@ static int on_host(struct reader *reader, struct standin_config *config)
 			return 0;
 		if (strcmp(reader->token, "disk") == 0) {
 			if (word(reader, host->disk, sizeof(host->disk)) || expect(reader, ";"))
+				return -1;
+			continue;
+		}
+		if (strcmp(reader->token, "node-id") == 0 && standin_version() == 9) {
+			if (number(reader, 0, 31, (unsigned *)&host->node_id) ||
+			    expect(reader, ";"))
 				return -1;
 			continue;
 		}
@@ -495,6 +502,32 @@ static void inherit(char *own, const char *common)
 		memcpy(own, common, strlen(common) + 1);
 }
 
+/* drbdadm's CRC-32C of an address, which it compares as a signed number. */
+static int32_t hash_of(const char *address)
+{
+	uint32_t crc = 0x1a656f21;
+
+	for (; *address; address++) {
+		crc ^= (uint8_t)*address;
+		for (int bit = 0; bit < 8; bit++)
+			crc = crc >> 1 ^ (crc & 1 ? 0x82f63b78 : 0);
+	}
+	return (int32_t)crc;
+}
+
+static int complete_node_ids(struct reader *reader, struct standin_config *config)
+{
+	struct standin_host *first = &config->hosts[0], *second = &config->hosts[1];
+
+	if (first->node_id == STANDIN_NO_ID && second->node_id == STANDIN_NO_ID) {
+		first->node_id = hash_of(first->ip) < hash_of(second->ip);
+		second->node_id = 1 - first->node_id;
+	}
+	if (first->node_id == STANDIN_NO_ID || second->node_id == STANDIN_NO_ID)
+		return refuse(reader, "'node-id' keyword missing");
+	return first->node_id == second->node_id ? refuse(reader, "conflicting use of node-id") : 0;
+}
+
 static int complete(struct reader *reader, struct standin_config *config,
 		    const struct standin_host *common, const char *node)
 {
@@ -519,7 +552,7 @@ static int complete(struct reader *reader, struct standin_config *config,
 	}
 	if (config->timeout >= config->ping_int * 10 || config->timeout >= config->connect_int * 10)
 		return refuse(reader, "timeout (0.1 s) must be below ping-int and connect-int (s)");
-	return 0;
+	return complete_node_ids(reader, config);
 }
 
 static int resource(struct reader *reader, struct standin_config *config, const char *node)

@@ -13,6 +13,7 @@ enum {
 	STANDIN_HOSTS = 2,
 	STANDIN_RESOURCES = 4,
 	STANDIN_OPTIONS = 24,
+	STANDIN_NO_ID = -1,
 };
 
 /* In the order of their severity, as in DRBD. */
@@ -25,6 +26,7 @@ struct standin_host {
 	char meta_disk[STANDIN_PATH];
 	unsigned minor;
 	int minor_set;
+	int node_id; /* 9: as written, or derived from the addresses */
 	char ip[INET_ADDRSTRLEN];
 	struct sockaddr_in address;
 };

@@ -62,7 +62,7 @@ static const char *connection_key(const struct resource *resource, char *text, s
 
 	if (kernel.version == 9)
 		snprintf(text, size, "name:%s peer-node-id:%d conn-name:%s", config->name,
-			 1 - config->self, config->hosts[1 - config->self].name);
+			 resource->peer_node_id, config->hosts[1 - config->self].name);
 	else
 		snprintf(text, size, "name:%s peer-node-id:0%s", config->name,
 			 resource->net ? " conn-name:peer" : "");

@@ -41,16 +41,16 @@ enum fencing fencing_policy(const struct resource *resource)
 /* What drbdadm gives to a handler. */
 static void describe(const struct standin_config *config, char *text, size_t size)
 {
+	const struct standin_host *self = &config->hosts[config->self];
 	const struct standin_host *peer = &config->hosts[1 - config->self];
 
 	/* 9 asks for each connection, and names it by the peer's node id. */
 	if (kernel.version == 9) {
 		snprintf(text, size,
 			 "DRBD_RESOURCE=%s DRBD_VOLUME=0 DRBD_MINOR=%u DRBD_MY_NODE_ID=%d "
-			 "DRBD_PEER_NODE_ID=%d DRBD_NODE_ID_0=%s DRBD_NODE_ID_1=%s DRBD_CONF=%s",
-			 config->name, config->hosts[config->self].minor, config->self,
-			 1 - config->self, config->hosts[0].name, config->hosts[1].name,
-			 config->file);
+			 "DRBD_PEER_NODE_ID=%d DRBD_NODE_ID_%d=%s DRBD_NODE_ID_%d=%s DRBD_CONF=%s",
+			 config->name, self->minor, self->node_id, peer->node_id, self->node_id,
+			 self->name, peer->node_id, peer->name, config->file);
 		return;
 	}
 	snprintf(text, size,

@@ -54,6 +54,8 @@ int metadata_write(const char *name, const struct metadata *md)
 	written = fprintf(file, "standin-md 1\nsize %" PRIu64 "\nflags %u\n", md->size, md->flags);
 	for (int i = 0; i < UUIDS && written > 0; i++)
 		written = fprintf(file, "uuid %016" PRIX64 "\n", md->uuid[i]);
+	if (written > 0 && md->node_id != STANDIN_NO_ID)
+		written = fprintf(file, "node-ids %d %d\n", md->node_id, md->peer_node_id);
 	if (fclose(file) || written <= 0)
 		return -1;
 	return rename(new, path);
@@ -73,6 +75,8 @@ int metadata_read(const char *name, struct metadata *md)
 			  &md->flags) == 2;
 	for (int i = 0; i < UUIDS && complete; i++)
 		complete = fscanf(file, "uuid %" SCNx64 "\n", &md->uuid[i]) == 1;
+	if (fscanf(file, "node-ids %d %d", &md->node_id, &md->peer_node_id) != 2)
+		md->node_id = md->peer_node_id = STANDIN_NO_ID;
 	fclose(file);
 	errno = EINVAL;
 	return complete ? 0 : -1;
@@ -91,7 +95,7 @@ static bool convert_v08(const char *name)
 int metadata_create(const struct resource *resource)
 {
 	const struct standin_config *config = &resource->config;
-	struct metadata md = {.uuid = {UUID_JUST_CREATED}};
+	struct metadata md = {.uuid = {UUID_JUST_CREATED}, .node_id = STANDIN_NO_ID};
 	char path[STANDIN_PATH * 2];
 	struct stat image;
 	int fd;

@@ -271,13 +271,30 @@ static enum disk attached_disk(const struct resource *resource)
 		       : DISK_CONSISTENT;
 }
 
+/* The first attach of 9 records the ids, and every later one needs this node's again. */
+static bool claim_node_id(struct resource *resource)
+{
+	struct metadata md;
+
+	if (kernel.version != 9 || metadata_read(resource->config.name, &md))
+		return true;
+	if (md.node_id != STANDIN_NO_ID && md.node_id != resource->node_id) {
+		say(resource, "ambiguous node id: meta-data: %d, config: %d", md.node_id,
+		    resource->node_id);
+		return false;
+	}
+	md.node_id = resource->node_id;
+	md.peer_node_id = resource->peer_node_id;
+	return metadata_write(resource->config.name, &md) == 0;
+}
+
 static int attach(struct resource *resource)
 {
 	struct state wanted = resource->state;
 
 	if (wanted.disk > DISK_DISKLESS)
 		return ERR_DISK_CONFIGURED;
-	if (!metadata_exists(resource->config.name))
+	if (!metadata_exists(resource->config.name) || !claim_node_id(resource))
 		return ERR_MD_INVALID;
 	if (metadata_attach(resource)) {
 		say(resource, "cannot attach: %s", strerror(errno));
@@ -543,6 +560,8 @@ int role_suspend(struct resource *resource, bool suspend)
 void role_create(struct resource *resource)
 {
 	resource->exists = true;
+	resource->node_id = resource->config.hosts[resource->config.self].node_id;
+	resource->peer_node_id = resource->config.hosts[1 - resource->config.self].node_id;
 	resource->state = (struct state){.role = ROLE_SECONDARY, .pdsk = DISK_UNKNOWN};
 	events_resource(resource, "create");
 	events_device(resource, "create");

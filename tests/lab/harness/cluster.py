@@ -320,7 +320,8 @@ class Cluster(Watched, Faults):
                  if is_9 else f"\t}}\n\tdisk {{\n\t\t{fencing}\n\t}}\n") + "\thandlers {\n"
                 f"\t\tfence-peer \"{BUILD}/bin/zcsmgr drbd-fence-peer\";\n\t}}\n")
         for node in (1, 2):
-            text += (f"\ton {NAMES[node - 1]} {{\n"
+            node_id = f"\t\tnode-id {node - 1};\n" if is_9 else ""
+            text += (f"\ton {NAMES[node - 1]} {{\n{node_id}"
                      f"\t\tdisk {self.node_path(node, 'disk', resource + '.img')};\n"
                      f"\t\taddress 10.77.2.{node}:{7788 + minor};\n\t}}\n")
         return text + "}\n"

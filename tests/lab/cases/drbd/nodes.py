@@ -79,6 +79,10 @@ class Node:
         for part in ("dev", "drbd.d", "state", "log"):
             (self.dir / part).mkdir(parents=True, exist_ok=True)
 
+    def node_id(self):
+        """The statement for its section of a resource file; DRBD 8.4 refuses it."""
+        return f"node-id {self.index}; " if self.pair.version.startswith("9") else ""
+
     # --- life ---
 
     def boot(self):
@@ -223,7 +227,7 @@ class Pair:
                        f"\t{fencing} {{ fencing dont-care; }}\n\tdisk {{ {disk} }}\n" \
                        f"\tdevice /dev/drbd{minor} minor {minor};\n\tmeta-disk internal;\n{extra}"
                 for other in self.nodes:
-                    text += f"\ton {other.name} {{ disk {other.image(f'r{minor}')}; " \
+                    text += f"\ton {other.name} {{ {other.node_id()}disk {other.image(f'r{minor}')}; " \
                             f"address {other.ip}:{7788 + minor}; }}\n"
                 (node.dir / "drbd.d" / f"r{minor}.res").write_text(text + "}\n")
 

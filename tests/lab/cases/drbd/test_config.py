@@ -16,7 +16,8 @@ FENCED = f"disk {{ fencing resource-and-stonith; }} handlers {{ fence-peer {HAND
 
 def configure(node: Node, common: str, own: str, adjust: bool = True) -> Driver:
     """The resource says nothing but this; global_common.conf says the rest."""
-    hosts = "".join(f"on {other.name} {{ disk {other.image()}; address {other.ip}:7788; }}\n"
+    hosts = "".join(f"on {other.name} {{ {other.node_id()}disk {other.image()}; "
+                    f"address {other.ip}:7788; }}\n"
                     for other in node.pair.nodes)
     (node.dir / "drbd.d" / "global_common.conf").write_text(
         f"global {{ usage-count no; }}\ncommon {{\n{common}\n}}\n")
