@@ -125,6 +125,20 @@ def test_the_login_that_setup_has_recorded_serves_the_other_verbs(hosts):
     assert code == 0 and "# edited" in hosts.peer.shell("cat /etc/zcsmgr/zcsmgr.conf"), seen
 
 
+def test_copy_config_finds_a_host_key_by_the_name_of_the_node(hosts):
+    def copy_config():
+        return hosts.here.shell(f"{ZCSMGR} copy-config --yes </dev/null 2>&1 || true")
+
+    assert "no DRBD here" in hosts.setup(f"{hosts.answers} --yes", 2)["text"]
+    hosts.here.shell("echo '# edited' >>/etc/zcsmgr/zcsmgr.conf")
+    seen = copy_config()
+    assert "# edited" in hosts.peer.shell("cat /etc/zcsmgr/zcsmgr.conf"), seen
+
+    hosts.here.shell(f"echo 'braavos {hosts.key}' >/run/root/.ssh/known_hosts")
+    hosts.here.shell(advice.script(copy_config()))
+    assert "is unknown" in copy_config()
+
+
 def test_a_key_is_installed_as_copy_config_advises(hosts):
     def copy_config():
         return hosts.here.shell(f"{ZCSMGR} copy-config --yes </dev/null 2>&1 || true")

@@ -17,6 +17,7 @@
 #include "clocks.h"
 #include "control.h"
 #include "helper_program.h"
+#include "program.h"
 #include "ssh_sudo.h"
 
 enum {
@@ -25,6 +26,7 @@ enum {
 	END_MS = 2000,
 	LINE_SIZE = 16 * 1024 * 1024, /* many files of the largest size */
 	GREETING = 1000,	      /* lines */
+	ARGUMENTS = 32,
 	NOT_INSTALLED = 126,
 	SSH_FAILED = 255,
 	NOT_FOUND = 127, /* exit code of the remote shell */
@@ -34,6 +36,7 @@ struct ssh {
 	const struct cli_options *options;
 	const struct corosync_node *node;
 	char user[SSH_USER_SIZE]; /* "": as ssh_config says, normally root */
+	const char *key_name; /* of the host key in known_hosts: the node's address or its name */
 	bool terminal, heard;
 	bool awaits_sudo;
 	int stream;		 /* the descriptor of `control` */
@@ -45,30 +48,32 @@ struct ssh {
 
 /* ---- the process ---------------------------------------------------------------------------- */
 
+static bool is_known_host(const char *host)
+{
+	const char *const argv[] = {"ssh-keygen", "-F", host, NULL};
+
+	return program_run(&(struct program){.argv = argv, .timeout_ms = ANSWER_MS}) == 0;
+}
+
 static void become_ssh(const struct ssh *ssh, int stream)
 {
 	char folder[PATH_MAX], command[PATH_MAX + 256], host[CONFIG_PATH_SIZE + 16];
-	const char *argv[] = {"ssh",
-			      "-T",
-			      "-x",
-			      "-o",
-			      host,
-			      "-o",
-			      ssh->terminal ? "BatchMode=no" : "BatchMode=yes",
-			      "-o",
-			      "ConnectTimeout=10",
-			      "-o",
-			      "ServerAliveInterval=5",
-			      "-o",
-			      "ServerAliveCountMax=3",
-			      "-o",
-			      "ClearAllForwardings=yes",
-			      NULL,
-			      NULL,
-			      NULL,
-			      NULL,
-			      NULL,
-			      NULL};
+	char alias[CONFIG_PATH_SIZE + 16];
+	const char *argv[ARGUMENTS] = {"ssh",
+				       "-T",
+				       "-x",
+				       "-o",
+				       host,
+				       "-o",
+				       ssh->terminal ? "BatchMode=no" : "BatchMode=yes",
+				       "-o",
+				       "ConnectTimeout=10",
+				       "-o",
+				       "ServerAliveInterval=5",
+				       "-o",
+				       "ServerAliveCountMax=3",
+				       "-o",
+				       "ClearAllForwardings=yes"};
 	size_t count = 0;
 
 	/* The PATH of a command run by ssh may lack the sbin directories. Both nodes most likely
@@ -83,6 +88,10 @@ static void become_ssh(const struct ssh *ssh, int stream)
 	snprintf(host, sizeof(host), "HostName=%s", ssh->node->address);
 	while (argv[count])
 		count++;
+	if (ssh->key_name == ssh->node->name) {
+		snprintf(alias, sizeof(alias), "-oHostKeyAlias=%s", ssh->key_name);
+		argv[count++] = alias;
+	}
 	if (*ssh->user) {
 		argv[count++] = "-l";
 		argv[count++] = ssh->user;
@@ -120,6 +129,9 @@ struct ssh *ssh_open(const struct cli_options *options, const struct corosync_no
 		return NULL;
 	*ssh = (struct ssh){
 		.options = options, .node = node, .terminal = isatty(STDIN_FILENO), .messages = -1};
+	/* ssh looks for the key of the address, but the first login has usually stored the name. */
+	ssh->key_name = !is_known_host(node->address) && is_known_host(node->name) ? node->name
+										   : node->address;
 	ssh_sudo_find_user(options, ssh->user);
 	ssh->awaits_sudo = *ssh->user && strcmp(ssh->user, "root") != 0;
 	if (start(ssh) == 0)
@@ -166,7 +178,7 @@ static enum cli_exit fail_login(const struct ssh *ssh, const char *said, const c
 		return client_fail(ssh->options, CLI_FAILED, "SSH_HOST_KEY",
 				   "the ssh host key of %s (%s) has changed; if the node was "
 				   "reinstalled, remove the old key with `ssh-keygen -R %s`",
-				   name, address, address);
+				   name, address, ssh->key_name);
 	if (strstr(said, "Host key verification failed") || strstr(said, "host key is known"))
 		return client_fail(ssh->options, CLI_FAILED, "SSH_HOST_KEY",
 				   "the ssh host key of %s (%s) is unknown; run this command on a "
