@@ -4,9 +4,11 @@ import json
 import os
 import pathlib
 import stat
+import subprocess
 
 import pytest
 
+from conftest import ZCSMGR
 from two_hosts import Nodes, PATHS
 
 DONE, REFUSED, FAILED, USAGE, _, TIMEOUT = range(6)
@@ -118,6 +120,59 @@ def test_another_release_gets_nothing(nodes):
     nodes.script("ssh", """#!/bin/sh\necho Welcome\necho '{"version": "0.0.9", "files": []}'\n""")
     result = nodes.copy("--yes")
     assert result.returncode == REFUSED and "braavos has zcsmgr 0.0.9" in result.stderr
+
+
+def install_drbd(nodes: Nodes, here: str, there: str) -> None:
+    """Each node has the resource file for its version. "": no DRBD."""
+    nodes.write(nodes.folder / "enter", (nodes.folder / "enter").read_text().replace(
+        'eval "$1"', f'eval "${{1%%PATH=*}}PATH={nodes.tools}:${{1#*PATH=}}"'), 0o755)
+    for etc, version in (nodes.here, here), (nodes.there, there):
+        nodes.fill(etc, secret=etc.name)
+        nodes.write(etc / "drbd.d/global_common.conf", "common { }\n")
+        if version:
+            nodes.write(etc / "drbd-version", f"{version}\n")
+
+
+@pytest.mark.parametrize("here, there", [("9", "8"), ("8", "9")])
+def test_another_major_version_of_drbd_gets_none_of_its_files(nodes: Nodes, here: str, there: str) -> None:
+    install_drbd(nodes, here, there)
+    before = nodes.texts(nodes.there)
+    result = nodes.copy("--yes", "--json")
+    answer = json.loads(result.stdout)
+    assert (result.returncode, answer["code"], answer["next"]) == (REFUSED, "OTHER_DRBD", [])
+    assert f"is {here} on this node and {there} on braavos. Edit them on each node" in answer["text"]
+    assert [file["state"] for file in answer["files"]] == ["same"] * 3 + ["not copied", "same"]
+    assert nodes.texts(nodes.there) == before
+
+
+def test_a_password_is_still_copied_to_another_major_version_of_drbd(nodes: Nodes) -> None:
+    install_drbd(nodes, "9", "8")
+    nodes.fill(nodes.here, password="new")
+    result = nodes.copy("--yes")
+    assert result.returncode == REFUSED
+    assert "1 file was copied to braavos, but DRBD's files are not" in result.stderr
+    assert "  zcsmgr reload\n" in result.stdout and "drbdadm adjust" not in result.stdout
+    here, there = nodes.texts(nodes.here), nodes.texts(nodes.there)
+    assert [path for path in PATHS if here[path] != there[path]] == [PATHS[0]]
+
+
+@pytest.mark.parametrize("here, there", [("9", "9"), ("9", "")])
+def test_the_same_version_of_drbd_or_none_gets_its_files(nodes: Nodes, here: str, there: str) -> None:
+    install_drbd(nodes, here, there)
+    assert nodes.copy("--yes").returncode == DONE
+    assert nodes.texts(nodes.there) == nodes.texts(nodes.here)
+
+
+def test_the_comparison_for_apply_withholds_them_too(nodes: Nodes) -> None:
+    install_drbd(nodes, "9", "8")
+    nodes.fill(nodes.here, password="new")
+    paths = [file["path"] for file in json.loads(nodes.copy("--json").stdout)["files"]]
+    theirs = subprocess.check_output([nodes.tools / "ssh", f"env PATH=/none {ZCSMGR} config-files"],
+                                     input=json.dumps({"read": paths}), text=True)
+    answer = json.loads(subprocess.check_output([nodes.folder / "zcsmgr", "config-compare", "braavos"],
+                                                input=theirs, text=True, env=nodes.environment))
+    assert [file["path"] for file in answer["writes"]] == [PATHS[3]]
+    assert "is 9 on this node and 8 on braavos" in answer["withheld"]
 
 
 def test_a_missing_folder_is_found_before_anything_is_copied(nodes):

@@ -39,6 +39,7 @@ exec /usr/bin/unshare --mount --uts --net /bin/sh -c \
     '/bin/hostname {name} && /bin/mount --bind {etc} /etc && {command}' sh "$@"
 """
 DRBDADM = """#!/bin/sh
+[ "$1" = --version ] && read -r v </etc/drbd-version && echo DRBD_KERNEL_VERSION_CODE=0x${v}0000 && exit
 [ -e /etc/drbd.d/$3.res ] || { echo "'$3' not defined in your config (for this host)."; exit 1; }
 printf '# resource %s on x: not ignored, not stacked\\n# defined at /etc/drbd.d/%s.res:1\\n' $3 $3
 """

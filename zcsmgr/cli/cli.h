@@ -94,7 +94,8 @@ enum cli_exit setup_program_verb(const struct cli_options *options, char **argum
 enum cli_exit version_verb(const struct cli_options *options, char **arguments);
 
 /* The hidden verb config-compare. Reads the node's answer to a "read" request (config_files.h) from
-   standard input. Prints {"files": as copy-config does, "writes": [FILE...]}, or a refusal. */
+   standard input. Prints {"files": as copy-config does, "writes": [FILE...], "withheld": why
+   DRBD's files differ but are not among the writes, or ""}, or a refusal. */
 enum cli_exit copy_config_compare(const char *node);
 /* The hidden verb of check/query.h. argv: that of main(); it is changed. */
 enum cli_exit internal_query(char **argv);

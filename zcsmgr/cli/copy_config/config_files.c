@@ -13,11 +13,13 @@
 
 #include "all_bytes.h"
 #include "config.h"
+#include "drbd_tool.h"
 #include "field.h"
 
 enum {
 	SERVE_S = 3600, /* how long the operator may take to confirm */
-	SUFFIX = 8,	/* ".new", ".old" */
+	DRBDADM_MS = 10 * 1000,
+	SUFFIX = 8, /* ".new", ".old" */
 };
 
 /* ---- reading -------------------------------------------------------------------------------- */
@@ -125,6 +127,13 @@ json_t *config_files_read(const json_t *paths)
 	return files;
 }
 
+int config_files_drbd_version(void)
+{
+	struct drbd_result result;
+
+	return drbd_tool_version(DRBDADM_MS, &result);
+}
+
 /* ---- writing -------------------------------------------------------------------------------- */
 
 /* The file is synced before it is renamed. */
@@ -197,8 +206,8 @@ static json_t *answer(const json_t *request, json_t *(*make_report)(const char *
 		return make_report(field_text(request, "report"));
 	if (!paths)
 		return write_files(json_object_get(request, "write"));
-	return json_pack("{s:s, s:o}", "version", ZCSMGR_VERSION, "files",
-			 config_files_read(paths));
+	return json_pack("{s:s, s:i, s:o}", "version", ZCSMGR_VERSION, "drbd",
+			 config_files_drbd_version(), "files", config_files_read(paths));
 }
 
 int config_files_serve(json_t *(*make_report)(const char *name))

@@ -4,7 +4,7 @@
  * on the peer it runs `zcsmgr config-files`, which reads requests from standard input. So
  * does `zcsmgr report`.
  *
- * Request:  {"read": [PATH...]}   Answer: {"version": "0.1.0", "files": [FILE...]}
+ * Request:  {"read": [PATH...]}   Answer: {"version": "0.1.0", "drbd": 9, "files": [FILE...]}
  * Request:  {"write": [FILE...]}  Answer: {"text": what went wrong, or ""}
  * Request:  {"report": NAME}      Answer: {"content"}, see report_parts.h
  * FILE:     {"path", "mode", "owner", "changed": time in seconds, "content": in hexadecimal}, or
@@ -16,6 +16,9 @@
 #include <jansson.h>
 
 json_t *config_files_read(const json_t *paths);
+
+/* The major version of the DRBD that reads this host's files; 0 without DRBD. */
+int config_files_drbd_version(void);
 
 json_t *config_files_hex(const void *data, size_t size);
 

@@ -15,7 +15,7 @@
 
 #define DRBD_COMMON "/etc/drbd.d/global_common.conf"
 
-enum { FIXED = 3 /* paths, before those of DRBD */, DRBDADM_MS = 10 * 1000 };
+enum { DRBDADM_MS = 10 * 1000 };
 
 void config_list_leave_out(json_t *left_out, const char *path, const char *fix)
 {
@@ -78,7 +78,7 @@ static bool add_resources(struct config_list *list, const struct config *config,
 			if (!add_resource(list, name, refused))
 				return false;
 	}
-	if (json_array_size(list->paths) > FIXED && access(DRBD_COMMON, F_OK) == 0)
+	if (json_array_size(list->paths) > CONFIG_LIST_DRBD && access(DRBD_COMMON, F_OK) == 0)
 		json_array_append_new(list->paths, json_string(DRBD_COMMON));
 	return true;
 }
@@ -127,7 +127,7 @@ bool config_list_find(struct config_list *list, struct config_error *refused)
 
 	*list = (struct config_list){.paths = json_pack("[s, s, s]", CONFIG_LIST_COROSYNC,
 							CONFIG_LIST_AUTHKEY, CONFIG_LIST_ZCSMGR),
-				     .commands = FIXED,
+				     .commands = CONFIG_LIST_DRBD,
 				     .left_out = json_array(),
 				     .adjust = "drbdadm adjust"};
 	if (access(CONFIG_LIST_ZCSMGR, F_OK) != 0)

@@ -11,6 +11,8 @@
 #define CONFIG_LIST_AUTHKEY  "/etc/corosync/authkey"
 #define CONFIG_LIST_ZCSMGR   "/etc/zcsmgr/zcsmgr.conf"
 
+enum { CONFIG_LIST_DRBD = 3 }; /* the index in paths at which DRBD's files begin */
+
 struct config_list {
 	json_t *paths;	  /* first that of corosync.conf; not all need exist */
 	size_t commands;  /* the index in paths from which on they are alert commands */

@@ -32,6 +32,9 @@ struct copy {
 	json_t *writes;	      /* the files to write on the peer */
 	json_t *next;	      /* commands that apply them on the peer */
 	json_t *then;	      /* later commands, each with its node */
+	bool is_written;
+	int drbd_here, drbd_there; /* DRBD's major versions; 0: none */
+	char withheld[512]; /* why DRBD's files are not copied; "" if they are, or are the same */
 };
 
 /* ---- which node ----------------------------------------------------------------------------- */
@@ -165,6 +168,26 @@ static void prepare(struct copy *copy, const json_t *here, const json_t *there, 
 		json_array_append_new(copy->next, json_string(command));
 }
 
+/* DRBD 8.4 and 9 reject each other's files. A node that cannot read its resource file cannot call
+   the fence-peer handler either, so its writes freeze when it loses the peer. */
+static bool is_for_other_drbd(const struct copy *copy, size_t index)
+{
+	return index >= CONFIG_LIST_DRBD && index < copy->list.commands && copy->drbd_here &&
+	       copy->drbd_there && copy->drbd_here != copy->drbd_there;
+}
+
+static void withhold(struct copy *copy, const char *path)
+{
+	snprintf(copy->withheld, sizeof(copy->withheld),
+		 "DRBD's files are not copied while its major version is %d on this node and %d on "
+		 "%s. Edit them on each node, or finish the upgrade as described in " ZCSMGR_DOC_DIR
+		 "/changes.md",
+		 copy->drbd_here, copy->drbd_there, copy->node.name);
+	json_array_append_new(copy->files,
+			      json_pack("{s:s, s:s, s:s}", "path", path, "state", "not copied",
+					"text", "the peer has another major version of DRBD"));
+}
+
 static enum cli_exit compare_file(struct copy *copy, size_t index)
 {
 	const json_t *here = json_array_get(copy->here, index),
@@ -197,6 +220,10 @@ static enum cli_exit compare_file(struct copy *copy, size_t index)
 			strncmp(path, "/etc/corosync/", 14) == 0 ? "corosync"
 			: strcmp(path, CONFIG_LIST_ZCSMGR) == 0	 ? "zcsmgr"
 								 : "drbd-utils");
+	if (strcmp(state, "same") != 0 && is_for_other_drbd(copy, index)) {
+		withhold(copy, path);
+		return CLI_DONE;
+	}
 	file = json_pack("{s:s, s:s, s:b}", "path", path, "state", state, "copied", 0);
 	/* Any word of a script may be a token. */
 	if (strncmp(state, "different", 9) == 0 && !is_command &&
@@ -268,16 +295,15 @@ static void show_later_steps(const struct copy *copy)
 static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, const char *code,
 			      const char *text)
 {
-	bool done = result == CLI_DONE;
-	json_auto_t *answer =
-		json_pack("{s:s, s:s, s:s, s:s, s:O, s:o}", "result", done ? "done" : "refused",
-			  "code", code, "text", text, "node", copy->node.name, "files", copy->files,
-			  "next", done ? json_incref(copy->next) : json_array());
+	json_auto_t *answer = json_pack(
+		"{s:s, s:s, s:s, s:s, s:O, s:o}", "result", result == CLI_DONE ? "done" : "refused",
+		"code", code, "text", text, "node", copy->node.name, "files", copy->files, "next",
+		copy->is_written ? json_incref(copy->next) : json_array());
 
-	if (done && copy->then)
+	if (copy->is_written && copy->then)
 		json_object_set(answer, "then", copy->then);
 	client_conclude(copy->options, answer);
-	if (copy->options->json || !done || json_array_size(copy->next) == 0)
+	if (copy->options->json || !copy->is_written || json_array_size(copy->next) == 0)
 		return result;
 	printf("Programs that are already running on %s still use the old files. Run there:\n",
 	       copy->node.name);
@@ -292,7 +318,7 @@ static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 	size_t count = json_array_size(copy->writes);
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *answer = ssh_ask(ssh, json_pack("{s:O}", "write", copy->writes), &failure);
-	char text[512];
+	char text[1024];
 
 	if (!answer)
 		return failure;
@@ -305,9 +331,13 @@ static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 		if (json_object_get(file, "copied") && !field_is(file, "state", "same"))
 			json_object_set_new(file, "copied", json_true());
 	}
+	copy->is_written = true;
 	snprintf(text, sizeof(text), "%zu file%s copied to %s", count,
 		 count == 1 ? " was" : "s were", copy->node.name);
-	return conclude(copy, CLI_DONE, "DONE", text);
+	if (!*copy->withheld)
+		return conclude(copy, CLI_DONE, "DONE", text);
+	text_append(text, sizeof(text), ", but %s", copy->withheld);
+	return conclude(copy, CLI_REFUSED, "OTHER_DRBD", text);
 }
 
 static enum cli_exit decide(struct copy *copy, struct ssh *ssh)
@@ -315,6 +345,8 @@ static enum cli_exit decide(struct copy *copy, struct ssh *ssh)
 	size_t count = json_array_size(copy->writes);
 	char text[256];
 
+	if (count == 0 && *copy->withheld)
+		return conclude(copy, CLI_REFUSED, "OTHER_DRBD", copy->withheld);
 	if (count == 0) {
 		snprintf(text, sizeof(text), "%s has the same files", copy->node.name);
 		return conclude(copy, CLI_DONE, "DONE", text);
@@ -340,6 +372,8 @@ static enum cli_exit compare_with(struct copy *copy, const json_t *answer)
 	const char *version = field_text(answer, "version");
 
 	copy->there = json_incref(json_object_get(answer, "files"));
+	copy->drbd_here = config_files_drbd_version();
+	copy->drbd_there = (int)field_number(answer, "drbd");
 	if (strcmp(version, ZCSMGR_VERSION) == 0)
 		return compare(copy);
 	return client_fail(copy->options, CLI_REFUSED, "OTHER_RELEASE",
@@ -423,7 +457,8 @@ enum cli_exit copy_config_compare(const char *node)
 	if (result == CLI_DONE)
 		result = compare_with(&copy, theirs);
 	if (result == CLI_DONE) {
-		answer = json_pack("{s:O, s:O}", "files", copy.files, "writes", copy.writes);
+		answer = json_pack("{s:O, s:O, s:s}", "files", copy.files, "writes", copy.writes,
+				   "withheld", copy.withheld);
 		field_print(stdout, answer, false);
 	}
 	release(&copy);
