@@ -441,6 +441,17 @@ static void check_next_boot(struct check *check)
 		add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL, "%s", problem);
 }
 
+static void check_node_ids(struct check *check, bool before_change)
+{
+	char problem[DRBD_PROBLEM_SIZE] = "";
+
+	if (drbd_validate_node_ids(check->name, check->near_node, before_change,
+				   check->result.output, problem))
+		add_cause(check, FINDING_ERROR, RISK_DRIFT, NULL, "%s", problem);
+	else if (*problem)
+		add(check, FINDING_WARNING, "%s", problem);
+}
+
 static void check_resource(const char *name, const char *near_node, bool before_change,
 			   struct driver_report *report)
 {
@@ -460,6 +471,8 @@ static void check_resource(const char *name, const char *near_node, bool before_
 	check_part(&check, NULL, drbd_validate_packets);
 	check_boot_service(&check);
 	check_next_boot(&check);
+	if (check.version >= 9)
+		check_node_ids(&check, before_change);
 	check_devices(&check);
 	check_next_kernel(&check);
 }

@@ -4,6 +4,7 @@
 #ifndef ZCSMGR_DRBD_VALIDATE_H
 #define ZCSMGR_DRBD_VALIDATE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 enum { DRBD_PROBLEM_SIZE = 768 };
@@ -16,6 +17,11 @@ void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 
 /* How many nodes have a disk; 0 with DRBD 8.4. */
 unsigned drbd_validate_replicas(const char *dump);
+
+/* Checks that the resource file has DRBD 9's node ids, and that the metadata agree. So must the
+   kernel, unless the file is about to be applied. Returns whether the problem is an error. */
+bool drbd_validate_node_ids(const char *name, const char *near_node, bool before_change,
+			    const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 
 /* Checks that full-size packets reach the peer. */
 void drbd_validate_packets(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
