@@ -42,6 +42,7 @@ resource optzimbra {
 		fence-peer "/usr/sbin/zcsmgr drbd-fence-peer";
 	}
 
+	# The metadata keep a node's first id. For existing metadata, `zcsmgr check` prints the ids.
 	on astapor {
 		node-id 0;
 		disk /dev/vdb1;

@@ -40,7 +40,10 @@ def promised(anchor):
 def for_drbd_9(text):
     """The page's edit of a resource file."""
     fencing = "fencing resource-and-stonith;"
-    options = re.search(r"`(options \{.*?)`", manual.section("drbd-9", PAGE))[1]
+    section = manual.section("drbd-9", PAGE)
+    options = re.search(r"`(options \{.*?)`", section)[1]
+    for line, host in re.findall(r"`(node-id \d+;)` to `(on \w+)`", section):
+        text = text.replace(f"{host} {{", f"{host} {{\n\t\t{line}")
     return text.replace(fencing, "").replace("net {", f"{options}\n\tnet {{\n\t\t{fencing}")
 
 
@@ -267,11 +270,17 @@ def test_drbd_9(lab, admin):
         lab.put(node, RESOURCE, for_drbd_9(lab.shell(node, f"cat {RESOURCE}")))
 
     def wait_ready(node):
-        lab.until("failover is ready", lambda: (one := lab.service(node)) and one["failover"]["ready"], 120)
+        def is_ready():
+            status = lab.zcsmgr(node, "status", check=False).stdout
+            return status.count("  up to date\n") == 2 and not_ready not in status
 
+        lab.until("the status is as the page says", is_ready, 120)
+
+    not_ready = re.search('"(.*?)" is gone', manual.section("drbd-9", PAGE))[1]
     with admin.changing("drbd-9", "DRBD 8.4 to 9"):
         admin.follow({2: install, 4: wait_ready})
     assert all("DRBD_KERNEL_VERSION=9." in text for text in on_both(lab, "drbdadm --version"))
+    assert not any("node-id" in text for text in on_both(lab, "zcsmgr check || true"))
 
 
 def test_a_new_os_release(lab, admin):
@@ -358,9 +367,11 @@ def test_the_real_tools_convert_the_metadata(tmp_path):
         drbdmeta --force 0 v08 $disk internal set-gi {generations}:1:1 >/dev/null
         mkfs.ext4 -q -F -E nodiscard $disk 1048508k
         {command}
+        drbdadm --dry-run new-resource optzimbra
         e2fsck -fn $disk
         drbdmeta 0 v09 $disk internal get-gi --node-id 1"""])
     assert code == 0, output
     assert re.search("`(Valid v08.*?)`", manual.section("drbd-9", PAGE))[1] in output
+    assert "drbdsetup new-resource optzimbra 1 " in output  # by these addresses it would be 0
     assert output.count("need to type 'yes'") == 2
     assert output.splitlines()[-1].startswith(f"{generations}:1:1:")
