@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+import obstacles
 import shipped
 from applying import (AUTHKEY, COROSYNC, DRBD, HOSTS, IN_FORCE, MOUNT_OPTION, ZCSMGR, apply, edit,
                       keeping_files, run, text)
@@ -179,6 +180,21 @@ def test_a_restart_needs_a_confirmation(lab):
     assert running(lab) == before
     apply(lab, 1)
     assert "nodiratime" in mount_options(lab) and len(lab.news(1, "ACQUIRED")) == 1
+
+
+@pytest.mark.parametrize("obstacle, reason", [
+    (lambda lab: obstacles.duplicate_vip(lab.client, "172.17.18.190"), "address: "),
+    (lambda lab: obstacles.overlay(obstacles.on_node(lab, 1), "/opt/zimbra"), "overlay")],
+    ids=["VIP", "overlay"])
+def test_an_old_obstacle_to_a_restart_refuses_only_an_edit_that_needs_one(lab, obstacle, reason):
+    before = running(lab)
+    with obstacle(lab):
+        edit(lab, 1, ZCSMGR, *MOUNT_OPTION)
+        refused = apply(lab, 1, "OBSTACLES")["obstacles"][0]["text"]
+        assert "zimbra cannot be restarted" in refused and reason in refused and running(lab) == before
+        edit(lab, 1, ZCSMGR, *reversed(MOUNT_OPTION))
+        edit(lab, 1, ZCSMGR, "window = 600", "window = 700")
+        apply(lab, 1, options="--dry-run")
 
 
 def test_a_service_that_the_operator_has_stopped_stays_stopped(lab):

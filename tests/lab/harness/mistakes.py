@@ -84,7 +84,7 @@ def survives_a_reboot_and_a_failover(lab):
 
 class Judge:
     """Plays the mistakes of one file on a pair. command() runs `--apply --yes --json` on node 1. An accepted
-    mistake stays in force until the next mistake replaces it, unless it has weakened the pair."""
+    mistake stays in force until the next mistake replaces it, unless it has changed what `check` says."""
 
     def __init__(self, lab, path, command, wait_healthy):
         self._lab, self._path, self._command, self._wait_healthy = lab, path, command, wait_healthy
@@ -108,9 +108,10 @@ class Judge:
             return
         survives(lab)
         self._wait_healthy(lab)
-        for judgement in judgements(lab) - self._known:
+        found = judgements(lab)
+        for judgement in found - self._known:
             assert any(judgement in note for note in notes), f"the plan did not say: {judgement}"
-        if notes:
+        if notes or found != self._known:
             self.restore()
 
     def play(self, mistake, survives=survives_a_reboot_and_a_failover):

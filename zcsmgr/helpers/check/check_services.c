@@ -17,7 +17,12 @@
 #include "systemd_needs.h"
 #endif
 
-enum { VALIDATE_MS = 20 * 1000, REPORT_MS = 500 /* for a monitor to report its timeout */ };
+enum {
+	VALIDATE_MS = 20 * 1000,
+	PREFLIGHT_MS = 60 * 1000,
+	REPORT_MS = 500, /* for a driver to report its own timeout */
+	OBJECT_SIZE = 2 * CONFIG_NAME_SIZE + 2,
+};
 
 /* Sends each finding from the child to its parent. */
 struct child_report {
@@ -66,24 +71,34 @@ static void validate(int fd, void *data)
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
-void check_service_resource(struct check *check, const struct service_config *service, int index)
+/* Calls the function in a child, with a struct driver_context for the resource. */
+static void run_driver(struct check *check, const struct service_config *service, int index,
+		       void (*run)(int fd, void *context), uint32_t timeout_ms,
+		       char object[OBJECT_SIZE])
 {
-	bool is_zimbra = service->resources[index].type == RESOURCE_ZIMBRA;
-	uint64_t timeout_ms = VALIDATE_MS + (is_zimbra ? ZIMBRA_VALIDATE_DATA_MS : 0);
 	struct driver_context context = {
 		.node = check->node,
 		.service = service,
 		.config = check->config,
 		.resource = &service->resources[index],
 		.deadline_ms = monotonic_ms() + timeout_ms,
+		.timeout_ms = timeout_ms,
 		.fd = PROCESS_FD,
 		.before_change = check->before_change,
 	};
-	char object[2 * CONFIG_NAME_SIZE + 2];
-	size_t before = json_array_size(check->findings);
 
-	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, validate, &context, timeout_ms);
+	snprintf(object, OBJECT_SIZE, "%s/%s", service->name, service->resources[index].name);
+	check_child_run(check, object, run, &context, timeout_ms + REPORT_MS);
+}
+
+void check_service_resource(struct check *check, const struct service_config *service, int index)
+{
+	bool is_zimbra = service->resources[index].type == RESOURCE_ZIMBRA;
+	size_t before = json_array_size(check->findings);
+	char object[OBJECT_SIZE];
+
+	run_driver(check, service, index, validate,
+		   VALIDATE_MS + (is_zimbra ? ZIMBRA_VALIDATE_DATA_MS : 0), object);
 	if (!config_is_monitored(&service->resources[index]))
 		check_report_add(check, FINDING_WARNING, object,
 				 "not monitored, so a failure goes unnoticed. Set monitor_interval "
@@ -116,19 +131,30 @@ static void monitor(int fd, void *data)
 
 void check_service_health(struct check *check, const struct service_config *service, int index)
 {
-	uint32_t timeout_ms = service->resources[index].monitor_timeout_ms;
-	struct driver_context context = {
-		.node = check->node,
-		.service = service,
-		.resource = &service->resources[index],
-		.deadline_ms = monotonic_ms() + timeout_ms,
-		.timeout_ms = timeout_ms,
-		.fd = PROCESS_FD,
-	};
-	char object[2 * CONFIG_NAME_SIZE + 2];
+	char object[OBJECT_SIZE];
 
-	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, monitor, &context, timeout_ms + REPORT_MS);
+	run_driver(check, service, index, monitor, service->resources[index].monitor_timeout_ms,
+		   object);
+}
+
+/* Runs in the child. data is a struct driver_context. */
+static void preflight(int fd, void *data)
+{
+	struct driver_context *context = data;
+
+	context->is_active = true;
+	if (driver_operate(context, OPERATION_PREFLIGHT) != OUTCOME_OK) {
+		redact_resource(context->resource, context->text);
+		check_child_report(fd, FINDING_ERROR, "%s", context->text);
+	}
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
+}
+
+void check_service_restart(struct check *check, const struct service_config *service, int index)
+{
+	char object[OBJECT_SIZE];
+
+	run_driver(check, service, index, preflight, PREFLIGHT_MS, object);
 }
 
 /* ---- needs ---------------------------------------------------------------------------------- */

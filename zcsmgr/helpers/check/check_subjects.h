@@ -12,6 +12,8 @@ void check_services(struct check *check);
 void check_service_resource(struct check *check, const struct service_config *service, int index);
 /* Runs the monitor and the health checks of a resource once. The resource must be up here. */
 void check_service_health(struct check *check, const struct service_config *service, int index);
+/* The preflight check of the active node, for that resource and those above it. */
+void check_service_restart(struct check *check, const struct service_config *service, int index);
 void check_needs(struct check *check, struct service_config *service);
 
 /* Whether `zcsmgr verify` has found differences that are not repaired yet. */

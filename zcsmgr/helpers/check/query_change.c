@@ -102,7 +102,7 @@ static void assume_time(struct cluster_info *info, const char *part)
 
 static void check_part(struct check *check, char *part)
 {
-	static const char fencing[] = "fencing ", monitor[] = "monitor ";
+	static const char fencing[] = "fencing ", monitor[] = "monitor ", restart[] = "restart ";
 
 	if (strcmp(part, "alerts") == 0)
 		check_alerts(check);
@@ -112,6 +112,8 @@ static void check_part(struct check *check, char *part)
 		check_node_agents(check, part + strlen(fencing));
 	else if (strncmp(part, monitor, strlen(monitor)) == 0)
 		check_named_resource(check, part + strlen(monitor), check_service_health);
+	else if (strncmp(part, restart, strlen(restart)) == 0)
+		check_named_resource(check, part + strlen(restart), check_service_restart);
 	else if (strchr(part, '='))
 		assume_time(&check->corosync, part);
 	else

@@ -67,7 +67,7 @@ def _make_plan(job: Job, copies: List[Copy]) -> Plan:
         zcsmgr = daemon_change.DaemonChange(job)
         zcsmgr.check()
         Trial(job, drbd.resources if drbd else [], ring.times if ring else []).check(
-            {path for copy in copies for path in copy.paths})
+            {path for copy in copies for path in copy.paths}, zcsmgr.stopped)
     job.review.conclude()
     copy_files = Step("Copy the files", [action for copy in copies for action in copy.actions()])
     steps = Plan(console, sequence.order_steps(job, copy_files, drbd, ring, zcsmgr))

@@ -28,9 +28,12 @@ def _reunite(options: argparse.Namespace, console: Console, here: Host) -> None:
     if key is None or options.dry_run or not _silent_nodes(here):
         return
     console.line("The change of the key is unfinished. Giving all nodes the same key.")
-    for host in [here, *(peers.connect(console, here, node, options.login) for node in _silent_nodes(here))]:
+    absent = [peers.connect(console, here, node, options.login) for node in _silent_nodes(here)]
+    for host in (here, *absent):
         host.write(corosync.AUTHKEY, key, 0o400)
         corosync.reload(host)
+    for peer in absent:
+        peer.close()
     wait_until(lambda: not _silent_nodes(here) and cluster.status(here)["quorate"], WAIT_S)
 
 

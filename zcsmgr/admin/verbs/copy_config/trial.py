@@ -89,7 +89,20 @@ class Trial:
                 self._job.review.obstacle("check", None, f"{resource.path}: {key} is shorter than the "
                                           f"{took_s:.1f} s that it needed last time. Raise it")
 
-    def check(self, copied: Set[str]) -> None:
+    def _check_restart(self, service: Json) -> None:
+        """An obstacle to a stop or a start counts even if it is old: it would block the way back too."""
+        job, name = self._job, service["name"]
+        if service["phase"] != "active" or service["holder"] not in job.nodes:
+            return
+        host, lowest = job.nodes[service["holder"]], service["resources"][0]["name"]
+        answer = query.ask(host, "parts", job.in_force, service["holder"], f"restart {name}/{lowest}")
+        for one in [*answer["findings"], *(one for one in service["why"] if one.get("cannot_start"))]:
+            job.review.obstacle("service", host, f"{name} cannot be restarted: {one['text']}")
+
+    def check(self, copied: Set[str], stopped: List[str]) -> None:
+        """copied: paths; stopped: the services that the change stops."""
+        for name in stopped:
+            self._check_restart(cluster.named(self._job.status["services"], name))
         for node, host in self._job.nodes.items():
             self._check_node(node, host, copied)
         for resource in self._resources:

@@ -128,6 +128,8 @@ static void check_places(const struct driver_context *context, int index,
 	for (int i = 0; i < count && i < ADDRESS_PLACES; i++) {
 		const struct address_place *place = &places[i];
 
+		if (place->ours && context->before_change) /* the change restarts the service */
+			continue;
 		if (place->index != index &&
 		    place->ours) /* the service is up, and clients use this address */
 			driver_report(report, FINDING_WARNING,
