@@ -250,6 +250,17 @@ def test_an_invalid_or_unsafe_edit_changes_nothing(lab):
         assert running(lab) == before, new
 
 
+def test_no_drbd_file_is_copied_to_another_major_version(lab):
+    before, version = running(lab), "/sys/module/drbd/version"
+    edit(lab, 1, DRBD, "disk {", "disk {\n\t\tresync-rate 40000;")
+    lab.exec(2, "sh", "-ec", f"echo 9.2.16 >/run/version; mount --bind /run/version {version}")
+    try:
+        assert "8 on this node and 9 on braavos" in apply(lab, 1, "OTHER_DRBD")["text"]
+    finally:
+        lab.exec(2, "umount", version)
+    assert running(lab) == before
+
+
 def test_nothing_changes_in_maintenance_or_without_the_peer(lab):
     before = text(lab, 1, IN_FORCE)
     edit(lab, 1, ZCSMGR, *MOUNT_OPTION)
