@@ -103,9 +103,10 @@ def test_only_a_loss_that_was_accepted_is_forced(pair):
     resource = nodes.ROOT / "zcsmgr/lib/resource/drbd"
     text = "".join(source.read_text() for source in resource.glob("drbd*.[ch]"))
     text = re.sub(r"/\*.*?\*/", "", text, flags=re.S)  # comments may name the option
-    assert sorted(re.findall(r'"([a-z-]+)", "--force"', text)) == ["create-md", "disconnect", "primary"]
+    assert sorted(re.findall(r'"([a-z-]+)", "--force"', text)) == [
+        "create-md", "disconnect", "dump-md", "primary"]  # dump-md only reads
     assert text.count("disconnect --force %s`") == 1  # advice for a slow standby, which runs nothing
-    assert text.count("--force") == 4
+    assert text.count("--force") == 5
     assert text.count("drbd_tool_force_primary(") == 3  # declared, defined, and called after that question
 
 
