@@ -78,9 +78,8 @@ def test_an_option_that_the_kernel_corrects_is_named_and_blocks_nothing(built, j
     edit(built, 2, DRBD, "c-min-rate 20M", "c-min-rate 30M")
     built.exec(1, "touch", DRBD)
     assert "c-min-rate 30M" in apply(built, "OBSTACLES")["obstacles"][0]["text"]
-    for node in built.nodes:
-        built.put(node, DRBD, built.drbd_res())
-    apply(built)
+    edit(built, 2, DRBD, "c-min-rate 30M", "c-min-rate 20M")
+    judge.restore()  # which removes the corrected option
 
 
 def survives_a_restart_of_drbd(lab):

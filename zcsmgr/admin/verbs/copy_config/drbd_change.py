@@ -13,8 +13,10 @@ from node import cluster, drbd
 from verbs.copy_config.job import Job
 
 SETS_OPTIONS = re.compile(r"\s*\S*drbdsetup\S* (net|disk|resource|peer-device)-options ")
-SIZE = re.compile(r"(\d+)([kmg]?)")
-KIB_OF = {"": 1, "k": 1, "m": 1 << 10, "g": 1 << 20}
+SIZE = re.compile(r"(\d+)([skmg]?)")
+BYTES = {"": 1, "s": 512, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}
+# The kernel lowers these to what the disk allows, so a file that is in force may have another value.
+CORRECTED = ("al-extents ", "rs-discard-granularity ")
 
 
 def _pending(host: Host, resource: str) -> List[str]:
@@ -25,11 +27,11 @@ def _pending(host: Host, resource: str) -> List[str]:
 
 
 def _is_same(wanted: str, shown: str) -> bool:
-    """drbdsetup shows sizes in KiB, with or without that unit."""
-    def normal(value: str) -> str:
-        size = SIZE.fullmatch(value.lower())
-        return str(int(size[1]) * KIB_OF[size[2]]) if size else value.lower()
-    return normal(wanted) == normal(shown)
+    """drbdsetup shows a size in the unit that the option has by default."""
+    one, other = SIZE.fullmatch(wanted.lower()), SIZE.fullmatch(shown.lower())
+    if not one or not other:
+        return wanted.lower() == shown.lower()
+    return int(one[1]) * BYTES[one[2] or other[2]] == int(other[1]) * BYTES[other[2]]
 
 
 def _unmet(host: Host, resource: str) -> Set[str]:
@@ -42,9 +44,8 @@ def _unmet(host: Host, resource: str) -> Set[str]:
 
 
 def find_lost_edits(job: Job, peer: Host) -> List[str]:
-    """The edits of the peer's files that are not in force, and that the copy would overwrite. An option that
-    the kernel has corrected is not in force either, but both nodes have it. Raises ValueError if drbdadm
-    refuses the peer's files."""
+    """The edits of the peer's files that are not in force, and that the copy would overwrite. Raises
+    ValueError if drbdadm refuses those files."""
     lost = []
     for resource in cluster.drbd_resources(job.layout["services"]):
         if not drbd.state(peer, resource).is_connected:
@@ -56,7 +57,7 @@ def find_lost_edits(job: Job, peer: Host) -> List[str]:
         if pending and pending != _require_only_options(job.staged[peer], resource):
             unmet = _unmet(peer, resource)
             lost += sorted(unmet - _unmet(job.staged[peer], resource)) if unmet else [pending[0]]
-    return lost
+    return [option for option in lost if not option.startswith(CORRECTED)]
 
 
 def _require_only_options(host: Host, resource: str) -> List[str]:
@@ -104,7 +105,7 @@ class DrbdChange:
             if not _require_only_options(host, resource):
                 return
             host.run("drbdadm", "adjust", resource)
-            if _pending(host, resource):  # The kernel lowers some values to what the disk allows.
+            if _pending(host, resource):
                 text = (f"DRBD on {host.name} has corrected {', '.join(sorted(_unmet(host, resource)))}"
                         f"; `drbdsetup show {resource}` has the values in force")
                 self._job.review.note(text)
