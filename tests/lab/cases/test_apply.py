@@ -212,6 +212,7 @@ BAD_EDITS = [
     (ZCSMGR, '"ext4";', '"ext4"; options = "noexec";', "noexec"),
     (ZCSMGR, "172.17.18.190", "172.17.18.192", "already has the new VIP"),
     (ZCSMGR, 'plug = "braavos"', 'plug = "nobody"', "fencing braavos"),
+    (ZCSMGR, 'plug = "astapor"', 'plug = "braavos"', "fencing braavos"),
     (ZCSMGR, "/dev/watchdog", "/dev/watchdog7", "/dev/watchdog7"),
     (ZCSMGR, "watchdog =", 'alerts = ( { command = "/etc/none"; } );\nwatchdog =', "command not found"),
     (ZCSMGR, '[ "smtp" ]', '[ "smtp", "imap" ]', "would count as failed, and be restarted"),

@@ -68,6 +68,22 @@ def test_a_renamed_service_that_does_not_start_gets_its_old_name_back(lab):
     wait_healthy(lab)
 
 
+def test_an_error_of_the_final_check_is_undone_only_if_the_edit_has_caused_it(lab):
+    before, alert = files(lab), "/etc/zcsmgr/alert"
+    lab.exec(1, "sh", "-ec", f"echo '#!/bin/sh' >{alert}; chmod 755 {alert}")
+    with_alert = ("watchdog =", f'alerts = ( {{ command = "{alert}"; }} );\nwatchdog =')
+    edit(lab, 1, ZCSMGR, *with_alert)
+    _, answer = Interrupter(lab, "reload").run(1, lambda _: lab.exec(2, "rm", alert))
+    assert answer["code"] == "CHANGE_UNDONE" and f"{alert} on braavos" in answer["text"]
+    assert files(lab) == before
+
+    edit(lab, 1, ZCSMGR, *with_alert)
+    apply(lab, 1)
+    edit(lab, 1, ZCSMGR, *WINDOW)
+    _, answer = Interrupter(lab, "reload").run(1, lambda _: lab.exec(2, "rm", alert))
+    assert answer["code"] == "CHECK_FAILED" and WINDOW[1] in files(lab)[ZCSMGR]
+
+
 @pytest.mark.parametrize("nodes", [[1], [2, 1]], ids=["edited on one node", "edited on both"])
 def test_the_third_vote_comes_back_if_the_client_cannot_use_the_edit(lab, mail, nodes):
     before, failures = files(lab), mail.failures()

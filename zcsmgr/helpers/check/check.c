@@ -59,7 +59,7 @@ static bool check_file(struct check *check)
 	return exposure != CONFIG_WRITABLE;
 }
 
-static void check_all(struct check *check)
+void check_all(struct check *check)
 {
 	if (!check_file(check))
 		return;

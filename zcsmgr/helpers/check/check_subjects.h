@@ -8,6 +8,9 @@
 #include "drbd_events.h"
 #include "process.h"
 
+/* All checks of this host. */
+void check_all(struct check *check);
+
 void check_services(struct check *check);
 void check_service_resource(struct check *check, const struct service_config *service, int index);
 /* Runs the monitor and the health checks of a resource once. The resource must be up here. */

@@ -92,8 +92,11 @@ static void check_settings(struct check *check)
 	check_gateway(check);
 }
 
-static void assume_time(struct cluster_info *info, const char *part)
+static void assume_setting(struct check *check, const char *part)
 {
+	struct cluster_info *info = &check->corosync;
+
+	check->uses_syslog |= strcmp(part, "logging.to_syslog=yes") == 0;
 	if (sscanf(part, "totem.token=%u", &info->token_ms) == 1)
 		info->consensus_ms = info->token_ms * 6 / 5; /* Corosync's default */
 	sscanf(part, "quorum.device.timeout=%u", &info->qdevice_ms);
@@ -104,7 +107,9 @@ static void check_part(struct check *check, char *part)
 {
 	static const char fencing[] = "fencing ", monitor[] = "monitor ", restart[] = "restart ";
 
-	if (strcmp(part, "alerts") == 0)
+	if (strcmp(part, "all") == 0)
+		check_all(check);
+	else if (strcmp(part, "alerts") == 0)
 		check_alerts(check);
 	else if (strcmp(part, "settings") == 0)
 		check_settings(check);
@@ -115,7 +120,7 @@ static void check_part(struct check *check, char *part)
 	else if (strncmp(part, restart, strlen(restart)) == 0)
 		check_named_resource(check, part + strlen(restart), check_service_restart);
 	else if (strchr(part, '='))
-		assume_time(&check->corosync, part);
+		assume_setting(check, part);
 	else
 		check_named_resource(check, part, validate);
 }

@@ -17,7 +17,7 @@ from base.host import Host
 from base.outcome import Failure, Interrupted, Refusal
 from base.plan import DRY_RUN, Plan, Step
 from base.record import Record
-from node import cluster, corosync, daemon
+from node import cluster, corosync
 from verbs.copy_config import (corosync_change, daemon_change, drbd_change, nodes, sequence, staging,
                                transaction)
 from verbs.copy_config.files import Copy
@@ -66,7 +66,7 @@ def _make_plan(job: Job, copies: List[Copy]) -> Plan:
         ring, drbd = sequence.prepare_corosync(job), sequence.prepare_drbd(job)
         zcsmgr = daemon_change.DaemonChange(job)
         zcsmgr.check()
-        Trial(job, drbd.resources if drbd else [], ring.times if ring else []).check(
+        Trial(job, drbd.resources if drbd else [], ring.assumed if ring else []).check(
             {path for copy in copies for path in copy.paths}, zcsmgr.stopped)
     job.review.conclude()
     copy_files = Step("Copy the files", [action for copy in copies for action in copy.actions()])
@@ -141,7 +141,4 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
         raise _unfinished(failure, record) if record.resumed else failure from None
     finally:
         staging.clean(job.hosts)
-    if options.dry_run:
-        return DRY_RUN
-    daemon.check_after_change(console, here)
-    return "The configuration is in force on all nodes."
+    return DRY_RUN if options.dry_run else "The configuration is in force on all nodes."

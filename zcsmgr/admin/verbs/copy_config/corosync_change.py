@@ -94,7 +94,9 @@ class CorosyncChange:
         self._wanted, *_ = [_read_file(job.staged[host]) for host in (job.here, *job.peers)]
         self._running = corosync.cmap(job.here)
         self._old = {key: value for host in job.hosts for key, value in self._differences(host).items()}
-        self.times = [f"{key}={_time_ms(self._wanted, key)}" for key in TIMES_MS if key in self._old]
+        # What the checks must assume, since they ask the running Corosync.
+        self.assumed = [f"{key}={_time_ms(self._wanted, key)}" for key in TIMES_MS if key in self._old]
+        self.assumed.append(f"logging.to_syslog={self._wanted.get('logging.to_syslog', 'yes')}")
         self.token_growth_ms = _time_ms(self._wanted, "totem.token") - _time_ms(self._running, "totem.token")
         self._changes_device = any(key.startswith(DEVICE) for key in self._old)
         # corosync-qdevice reads its settings only when it starts. A client that is not running, or that has
@@ -133,7 +135,6 @@ class CorosyncChange:
                 "nodelist.node.0.ring1_addr" in values,
             "with so short a token, a busy node may be fenced":
                 _time_ms(values, "totem.token") >= SHORTEST_TOKEN_MS,
-            "Corosync hangs while syslog is stalled": values.get("logging.to_syslog") == "no",
             "the connection to the quorum host has no TLS":
                 values.get(f"{DEVICE}net.tls") not in ("off", "no"),
             "in a partition, the quorum device's vote does not follow the service":

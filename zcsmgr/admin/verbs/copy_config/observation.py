@@ -5,9 +5,10 @@ from typing import Dict, Iterator, List, Tuple
 
 from base.host import Host
 from base.outcome import Failure
-from node import cluster, corosync, daemon
+from node import cluster, corosync, daemon, query
 from node.cluster import Json
 from verbs.copy_config.job import Job
+from verbs.copy_config.staging import Staged
 
 Faults = Iterator[Tuple[str, int]]
 STEADY_S = 3.0  # so long the cluster must be no worse than before
@@ -79,6 +80,20 @@ def count_before(job: Job) -> Dict[str, int]:
 def find_worse(job: Job) -> List[str]:
     before = job.transaction.before
     return [text for text, count in count_faults(job).items() if count > before.get(text, count)]
+
+
+def find_new_errors(job: Job, findings: List[Json]) -> List[str]:
+    """The errors of `zcsmgr check` that a node would not have with the previous files."""
+    new = []
+    for node, host in job.nodes.items():
+        errors = [one for one in findings if one["finding"] == "error" and one.get("node") == node]
+        if errors:
+            before = query.ask(Staged(host, job.transaction.previous), "parts", cluster.CONFIG, node, "all",
+                               timeout_s=query.AGENTS_S)["findings"]
+            known = {one["object"] for one in before if one["finding"] == "error"}
+            new += [f"{one['object']} on {node}: {one['text']}" for one in errors
+                    if one["object"] not in known]
+    return new
 
 
 def _await_operations(job: Job) -> bool:

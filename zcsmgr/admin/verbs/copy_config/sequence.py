@@ -8,6 +8,7 @@ from typing import Callable, List, NoReturn, Optional, Set, TypeVar
 from base import plan
 from base.outcome import Failure, Interrupted
 from base.plan import Action, Plan, Step, never
+from node import daemon
 from verbs.copy_config import corosync_change, files, observation
 from verbs.copy_config.corosync_change import CorosyncChange
 from verbs.copy_config.daemon_change import DaemonChange
@@ -97,18 +98,37 @@ def go_back(job: Job) -> NoReturn:
     raise Failure(f"{text}. The cluster is as it was before", "CHANGE_UNDONE")
 
 
+def _check(job: Job) -> Optional[Failure]:
+    """Fails if the change has caused an error. Returns the failure for errors that were there before."""
+    console = job.changes.console
+    try:
+        daemon.check_after_change(console, job.here)
+    except Failure as failure:
+        if failure.code != "CHECK_FAILED":
+            raise
+        with console.busy("    checking whether the previous files have these errors too"):
+            new = observation.find_new_errors(job, console.details["findings"]) if job.edited else []
+        if new:
+            raise Failure(new[0]) from None
+        return failure
+    return None
+
+
 def put_into_effect(job: Job, steps: Plan) -> None:
     change = job.transaction
     change.before = change.before or observation.count_before(job)
     change.save()
     try:
         steps.apply()
+        old_errors = _check(job)
     except Interrupted:
         raise
     except Failure as failure:
         if failure.code == "SSH_FAILED":
             raise
-        job.changes.console.paragraph(reason(failure), "    ")
         change.undoing = reason(failure)
+        job.changes.console.paragraph(change.undoing, "    ")
         go_back(job)
     _finish(job)
+    if old_errors:
+        raise old_errors

@@ -29,9 +29,9 @@ class Resource(NamedTuple):
 
 
 class Trial:
-    def __init__(self, job: Job, adjusted: List[str], times: List[str]) -> None:
-        """adjusted: DRBD resources; times: those that change in Corosync, as KEY=MILLISECONDS."""
-        self._job, self._adjusted, self._times = job, adjusted, times
+    def __init__(self, job: Job, adjusted: List[str], assumed: List[str]) -> None:
+        """adjusted: DRBD resources; assumed: the new settings of Corosync, as KEY=VALUE."""
+        self._job, self._adjusted, self._assumed = job, adjusted, assumed
         self._previous = {host: Staged(host, {**job.wanted, **job.transaction.previous})
                           for host in job.hosts}
         self._old_layout = cluster.layout(job.here, job.in_force)
@@ -66,7 +66,9 @@ class Trial:
         # A changed fence device must work, even if it has failed before: its password may have changed.
         devices = sorted({f"fencing {one['node']}" for one in job.layout["fencing"]
                           if one not in self._old_layout["fencing"]})
-        found = self._find(job.staged[host], node, [*self._times, *parts, *devices])
+        if devices:  # It may now be the same as another node's.
+            parts += sorted({f"fencing {one['node']}" for one in job.layout["fencing"]} - set(devices))
+        found = self._find(job.staged[host], node, [*self._assumed, *parts, *devices])
         known = self._find(self._previous[host], node, parts)
         for level, subject, text in (one for one in dict.fromkeys(found) if one not in known):
             if host is not job.here and subject in copied:
