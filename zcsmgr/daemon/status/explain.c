@@ -256,10 +256,9 @@ static void about_daemons(struct list *list)
 		add_words(list, REASON_WARNING, codes[i], situation->troubles[i]);
 	/* The command may still be running, and must not raise an alert then. */
 	if (situation->unfinished_since != 0)
-		add_words(
-			list, is_overdue ? REASON_WARNING : REASON_NOTICE, "CHANGE_UNFINISHED",
-			"a change of the configuration is unfinished. Unless it is still running, "
-			"repeat `zcsmgr copy-config --apply`");
+		add_words(list, is_overdue ? REASON_WARNING : REASON_NOTICE, "CHANGE_UNFINISHED",
+			  "a change of the configuration is unfinished. Unless it is "
+			  "still running, repeat `zcsmgr copy-config --apply`");
 	/* For a valid file, a warning would raise an alert between every edit and its reload. */
 	add_words(list, situation->edited_invalid ? REASON_WARNING : REASON_NOTICE, "CONFIG_EDITED",
 		  situation->edited);
