@@ -57,8 +57,9 @@ def _judge(built, request):
 def test_an_option_that_the_kernel_refuses_is_undone(built):
     before, original = in_force(built), text(built, 1, DRBD)
     edit(built, 1, DRBD, "c-max-rate 100M", "c-max-rate 90M")
-    edit(built, 1, DRBD, "verify-alg sha256", "verify-alg sha265")
-    assert "drbdadm adjust" in apply(built, "CHANGE_UNDONE")["text"]
+    edit(built, 1, DRBD, "verify-alg sha256", "shared-secret s3cret; verify-alg sha265")
+    answer = apply(built, "CHANGE_UNDONE")
+    assert "drbdadm adjust" in answer["text"] and "s3cret" not in json.dumps(answer)
     assert in_force(built) == before and {text(built, node, DRBD) for node in built.nodes} == {original}
 
 

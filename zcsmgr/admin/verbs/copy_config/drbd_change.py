@@ -19,11 +19,14 @@ BYTES = {"": 1, "s": 512, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}
 CORRECTED = ("al-extents ", "rs-discard-granularity ")
 
 
+def _without_secret(command: str) -> str:
+    return re.sub(r"(--shared-secret=).*?(?= --|$)", r"\1...", command.strip())
+
+
 def _pending(host: Host, resource: str) -> List[str]:
     """The commands that `drbdadm adjust` would run, without the shared secret."""
     output = host.run("drbdadm", "--dry-run", "adjust", resource)
-    return [re.sub(r"(--shared-secret=).*", r"\1...", line.strip()) for line in output.splitlines()
-            if line.strip()]
+    return [_without_secret(line) for line in output.splitlines() if line.strip()]
 
 
 def _is_same(wanted: str, shown: str) -> bool:
@@ -104,7 +107,10 @@ class DrbdChange:
         def apply() -> None:
             if not _require_only_options(host, resource):
                 return
-            host.run("drbdadm", "adjust", resource)
+            result = host.attempt("drbdadm", "adjust", resource)
+            if result.code != 0:  # The message quotes the command with all options.
+                raise Failure(f"{host.name}: `drbdadm adjust {resource}` failed: "
+                              f"{_without_secret(result.message)}")
             if _pending(host, resource):
                 text = (f"DRBD on {host.name} has corrected {', '.join(sorted(_unmet(host, resource)))}"
                         f"; `drbdsetup show {resource}` has the values in force")
