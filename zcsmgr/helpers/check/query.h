@@ -33,10 +33,12 @@
  *
  * parts CONFIG NODE PART...
  *     {"findings": as of `zcsmgr check` with that zcsmgr.conf on this host, whose name is NODE}
- *     PART is "all", "alerts", "fencing NODE", "SERVICE/RESOURCE", or "settings": the quick checks
- * of the cluster's settings. On the active node, it may be "monitor SERVICE/RESOURCE", or "restart
- *     SERVICE/RESOURCE" for the preflight check. "KEY=VALUE" makes the later parts assume that
- *     setting of corosync.conf: a time, or logging.to_syslog.
+ *     PART is one of
+ *     - "all", "alerts", "fencing NODE", "SERVICE/RESOURCE"
+ *     - "settings": the quick checks of the cluster's settings
+ *     - "monitor SERVICE/RESOURCE", "restart SERVICE/RESOURCE": the monitor or the preflight check,
+ *       on the active node
+ *     - "KEY=VALUE": the later parts assume that time of corosync.conf, or logging.to_syslog
  *
  * quorum-client CONFIG
  *     {"is_current": whether corosync-qdevice is running, with the settings that Corosync has}

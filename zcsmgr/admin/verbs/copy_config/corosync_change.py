@@ -190,7 +190,8 @@ class CorosyncChange:
                                 f"{corosync.AUTHKEY} is copied. Copy the key yourself, and repeat")
         if self._restarts_clients:
             self._check_server()
-        self._check_protections()
+        if self._old:
+            self._check_protections()
 
     # ---- actions ------------------------------------------------------------------------------
 

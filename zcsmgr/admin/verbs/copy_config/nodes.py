@@ -17,24 +17,30 @@ from verbs.copy_config.job import Job
 RUN_DIRECTORY = "/run/zcsmgr"
 
 
-def _silent_nodes(host: Host) -> List[str]:
-    return [node["name"] for node in cluster.status(host)["nodes"] if not node["heard"]]
+def _silent_nodes(status: cluster.Json) -> List[str]:
+    return [node["name"] for node in status["nodes"] if not node["heard"]]
 
 
 def _reunite(options: argparse.Namespace, console: Console, here: Host) -> None:
     """A node that has rebooted during a change of the key may have another key than its peer."""
     record = Record(here, transaction.NAME).answers
     key = record.get("previous" if record.get("undoing") else "edited", {}).get(corosync.AUTHKEY)
-    if key is None or options.dry_run or not _silent_nodes(here):
+    silent = _silent_nodes(cluster.status(here)) if key is not None and not options.dry_run else []
+    if not silent:
         return
+
+    def is_whole() -> bool:
+        status = cluster.status(here)
+        return not _silent_nodes(status) and bool(status["quorate"])
+
     console.line("The change of the key is unfinished. Giving all nodes the same key.")
-    absent = [peers.connect(console, here, node, options.login) for node in _silent_nodes(here)]
+    absent = [peers.connect(console, here, node, options.login) for node in silent]
     for host in (here, *absent):
         host.write(corosync.AUTHKEY, key, 0o400)
         corosync.reload(host)
     for peer in absent:
         peer.close()
-    wait_until(lambda: not _silent_nodes(here) and cluster.status(here)["quorate"], WAIT_S)
+    wait_until(is_whole, WAIT_S)
 
 
 def connect(options: argparse.Namespace, console: Console, here: Host) -> Dict[str, Host]:
@@ -44,7 +50,7 @@ def connect(options: argparse.Namespace, console: Console, here: Host) -> Dict[s
     layout, status = cluster.layout(here), cluster.status(here)
     names = [node["name"] for node in status["nodes"]]
     serving = {node for service in layout["services"] for node in service["nodes"]}
-    silent = [node["name"] for node in status["nodes"] if not node["heard"]]
+    silent = _silent_nodes(status)
     absent = [name for name in silent if name in serving]
     if absent or not status["quorate"]:
         raise Refusal(f"nothing was changed: zcsmgr must run on {', '.join(absent) or 'all nodes'}, with "
