@@ -14,6 +14,9 @@ resource optzimbra {
 		ping-timeout 5;
 		timeout 15;
 		verify-alg sha256;
+		# For a link of 1 Gbit/s, like the rates below. With the default, DRBD 8.4 resyncs at
+		# no more than 40 MiB/s. `zcsmgr check` names the values for a faster link.
+		max-buffers 8000;
 		# No automatic split-brain recovery: an operator decides which data to keep.
 		after-sb-0pri disconnect;
 		after-sb-1pri disconnect;
@@ -28,8 +31,10 @@ resource optzimbra {
 		# c-min-rate is what a resync may use while the service is writing, c-max-rate what
 		# the replication link can spare.
 		c-min-rate 20M;
-		c-max-rate 100M;
-		c-fill-target 1M;
+		c-max-rate 125M;
+		c-fill-target 4M;
+		# Scattered writes stay fast within 25 GiB. As much is resynced after a crash.
+		al-extents 6433;
 	}
 
 	options {

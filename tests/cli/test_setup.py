@@ -42,6 +42,10 @@ def example_pair(**changes):
     return spec
 
 
+def tuning(mbit, kind="lan", timeout=15):
+    return json.loads(run("internal-query", "drbd-tuning", str(mbit), kind, str(timeout)).stdout)
+
+
 def example(name):
     return (SOURCE / "conf" / name).read_text()
 
@@ -58,10 +62,30 @@ def words(text):
                                "peer_gateway": "172.17.19.1"}),
     *((f"zcsmgr-{service}.conf", {"service": service}) for service in ("mail", "postgresql", "nfs"))])
 def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
-    generated = files.generate(example_pair(**changes), dict.fromkeys(("astapor", "braavos"), "change-me"))
+    spec = example_pair(drbd_tuning=tuning(1000), **changes)
+    generated = files.generate(spec, dict.fromkeys(("astapor", "braavos"), "change-me"))
     file, = (one for one in generated if one.path.endswith(re.sub(r"-[\w-]+", "", name)))
     assert words(file.text) == words(example(name))
     assert "change-me" not in file.shown
+
+
+@pytest.mark.parametrize("mbit, kind, timeout, values", [
+    (10, "lan", 15, "- - 1M 2M 1M -"), (100, "lan", 15, "- - 2M 13M 1M -"),
+    (0, "lan", 15, "8000 - 20M 125M 4M 6433"), (2500, "lan", 15, "20000 8 40M 313M 8M 6433"),
+    (10000, "lan", 15, "80000 27 40M 1250M 8M 6433"), (400000, "lan", 15, "80000 27 40M 1250M 8M 6433"),
+    (10000, "lan", 60, "80000 - 40M 1250M 8M 6433"), (10000, "wan", 15, "8000 - 20M 125M 4M -")])
+def test_drbds_rates_and_buffers_follow_the_link(mbit, kind, timeout, values):
+    advised = tuning(mbit, kind, timeout)
+    names = ("max-buffers", "ko-count", "c-min-rate", "c-max-rate", "c-fill-target", "al-extents")
+    assert advised["net"] + advised["disk"] == [f"{name} {value};" for name, value in
+                                                zip(names, values.split()) if value != "-"]
+
+
+def test_a_setup_that_an_older_version_has_begun_keeps_its_rates():
+    stored = example_pair(drbd_tuning=tuning(1000)).to_json()
+    assert "c-max-rate 125M;" in files.drbd_resource(Spec.from_json(stored))
+    del stored["drbd_tuning"]
+    assert "c-max-rate 100M;" in files.drbd_resource(Spec.from_json(stored))
 
 
 def test_a_pair_from_before_the_parallel_start_keeps_its_order():

@@ -110,7 +110,7 @@ def test_edited_files_are_applied_while_mail_is_served(built, mail):
         built.shell(2, f"mv {file}.good {file}")
         assert built.shell(2, "drbdsetup show") + built.shell(1, f"cat {file}") == before
 
-    built.shell(2, f"sed -i 's/net {{/& max-buffers 4321;/; s/c-max-rate .*;/c-max-rate 54321k;/' {file}\n"
+    built.shell(2, f"sed -i 's/\\(max-buffers\\) .*/\\1 4321;/; s/\\(c-max-rate\\) .*/\\1 54321k;/' {file}\n"
                 "sed -i 's/^\\s*tls: off/&\\ntie_breaker: highest/' /etc/corosync/corosync.conf\n"
                 "corosync-keygen")
     built.type(command, node=2).finish()

@@ -170,6 +170,16 @@ def test_write_makes_only_the_files_and_drbd_9_gets_a_spare_slot(hosts):
     assert hosts.state() == before
 
 
+@pytest.mark.parametrize("speeds, rate", [((10000, 10000), "1250M"), ((10000, 100), "13M"),
+                                          ((-1, 2500), "313M"), ((-1, -1), "125M")])
+def test_drbd_is_tuned_for_the_slower_end_of_its_link(hosts, speeds, rate):
+    for machine, speed in zip(hosts.both, speeds):
+        machine.shell("mount -t tmpfs none /sys/class/net; cd /sys/class/net; mkdir eth0 eth1\n"
+                      f"echo 10 >eth0/speed; echo {speed} >eth1/speed")
+    hosts.setup(f"{hosts.answers} --write {hosts.folder}/out", 0)
+    assert f"c-max-rate {rate};" in (hosts.folder / "out/optzimbra.res").read_text()
+
+
 def test_a_second_run_at_the_same_time_is_refused(hosts):
     hosts.tool("modinfo", f"{ZCSMGR} setup other --json >>{hosts.folder}/second; echo 8.4.11")
     hosts.tool("ssh", f'case "$*" in *other*) exit 255 ;; esac; {TOOLS["ssh"]}')

@@ -195,6 +195,21 @@ static int one_of(struct reader *reader, const char *name, const char *const (*w
 	return 0;
 }
 
+/* Options that only tune the real DRBD's speed. */
+static const char *const tuning_options[][2] = {
+	{"net", "max-buffers"}, {"net", "ko-count"},	   {"disk", "c-min-rate"},
+	{"disk", "c-max-rate"}, {"disk", "c-fill-target"}, {"disk", "al-extents"},
+};
+
+static int is_tuning(const char *section, const char *name)
+{
+	for (size_t i = 0; i < sizeof(tuning_options) / sizeof(*tuning_options); i++)
+		if (strcmp(section, tuning_options[i][0]) == 0 &&
+		    strcmp(name, tuning_options[i][1]) == 0)
+			return 1;
+	return 0;
+}
+
 static int fencing(struct reader *reader, enum fencing *fencing);
 
 static int net_option(struct reader *reader, struct standin_config *config, const char *name)
@@ -323,8 +338,10 @@ static int one_option(struct reader *reader, struct standin_config *config,
 		      enum standin_section section, const char *name)
 {
 	struct standin_option *option;
+	unsigned unused;
 
-	if (sections[section].read(reader, config, name))
+	if (is_tuning(sections[section].name, name) ? rate(reader, &unused)
+						    : sections[section].read(reader, config, name))
 		return -1;
 	forget_option(config, section, name);
 	if (config->option_count == STANDIN_OPTIONS)

@@ -39,6 +39,12 @@ def mtu(host: Host, interface: str) -> str:
     return host.run("ip", "-oneline", "link", "show", "dev", interface).partition(" mtu ")[2].split()[0]
 
 
+def speed_mbit(host: Host, interface: str) -> int:
+    """0 if the driver does not know it, as with virtio."""
+    speed = host.attempt("cat", f"/sys/class/net/{interface}/speed").output.strip()
+    return int(speed) if speed.isdigit() else 0
+
+
 def gateway(host: Host, own: Address) -> str:
     """The default router, if it is in that network."""
     routes = host.attempt("ip", f"-{own.network.version}", "route", "show", "default").output

@@ -85,6 +85,7 @@ void check_all(struct check *check)
 	check_stalls(check);
 	check_gateway(check);
 	check_sites(check);
+	check_tuning(check);
 	check_alerts(check);
 	check_cgroups(check);
 }

@@ -79,11 +79,12 @@ static unsigned count(const struct check *check, const char *level)
 }
 
 /* Whether a passed check is shown: which failures are survived, that the other nodes were not
-   checked, or that a running service would be adopted. */
+   checked, that DRBD can be faster, or that a running service would be adopted. */
 static bool is_conclusion(const struct check *check, const json_t *finding)
 {
 	return field_is(finding, "object", "mode") || field_is(finding, "object", "power loss") ||
 	       field_is(finding, "object", "stalls") || field_is(finding, "object", "nodes") ||
+	       field_is(finding, "object", CHECK_TUNING) ||
 	       config_find_service(check->config, field_text(finding, "object")) >= 0;
 }
 

@@ -27,6 +27,8 @@ struct check_links {
 
 /* Lives in memory shared with the children of check_child_run(), which write their results to
    corosync, uses_syslog, redundancy, qdevice, node, address, agents_off and the links. */
+#define CHECK_TUNING "tuning" /* the object of the note on DRBD's rates and buffers */
+
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -47,6 +49,7 @@ struct check {
 	bool watchdog_works;		/* the daemon can arm it */
 	bool has_rtc;			/* the daemon can read the hardware clock */
 	bool has_one_processor;
+	bool has_two_sites;
 	struct check_links own_links;
 	struct check_links peer_links; /* of the peer in a two-node cluster, if in contact */
 };

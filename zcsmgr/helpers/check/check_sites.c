@@ -7,6 +7,7 @@
 #include "check_subjects.h"
 #include "drbd_options.h"
 #include "drbd_tool.h"
+#include "drbd_tuning.h"
 #include "ip_address.h"
 #include "program.h"
 #include "round_trip.h"
@@ -17,8 +18,6 @@
 enum {
 	QUERY_MS = 10 * 1000,
 	SAMPLES = 50, /* packets of a connection, so that not all have met a busy processor */
-	DRBD_PING_TIMEOUT = 5, /* DRBD's defaults, in tenths of a second */
-	DRBD_TIMEOUT = 60,
 };
 
 /* ---- the round trip ------------------------------------------------------------------------- */
@@ -182,6 +181,7 @@ void check_sites(struct check *check)
 	}
 	if (longest_ms > 0)
 		report_round_trip(check, longest_ms);
-	if (longest_ms > 0 || vip)
+	check->has_two_sites = longest_ms > 0 || vip;
+	if (check->has_two_sites)
 		check_third_vote(check, vip);
 }

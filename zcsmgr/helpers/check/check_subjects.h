@@ -95,11 +95,14 @@ void check_power_loss(struct check *check);
 void check_stalls(struct check *check);
 /* Whether the gateway and the peer can be probed. */
 void check_gateway(struct check *check);
-/* For a pair at two sites: the round trip, the times that depend on it, and the third vote. */
+/* For a pair at two sites: the round trip, the times that depend on it, and the third vote.
+   Sets has_two_sites, which check_tuning() needs. */
 void check_sites(struct check *check);
 /* The shortest round trip in this output of `ss -ti`, among the connections that have sent that
    many packets. 0: there is none. Overwrites the text. */
 double check_sites_round_trip_ms(char *sockets, unsigned samples);
+/* Whether DRBD's rates and buffers suit the speed of the replication link. */
+void check_tuning(struct check *check);
 /* Whether the alert commands can be run. */
 void check_alerts(struct check *check);
 /* What a daemon would do with the services that run here. */

@@ -10,6 +10,7 @@
 #include "check_subjects.h"
 #include "config_guard.h"
 #include "config_load.h"
+#include "drbd_tuning.h"
 #include "field.h"
 #include "harmless.h"
 #include "query_change.h"
@@ -113,6 +114,20 @@ static json_t *describe_round_trip(double ms)
 			 round_trip_no_third_vote);
 }
 
+static json_t *describe_tuning(const char *mbit, const char *kind, const char *timeout_tenths)
+{
+	const struct drbd_tuning tuning =
+		drbd_tuning_advised((unsigned)strtoul(mbit, NULL, 10), strcmp(kind, "wan") == 0,
+				    (unsigned)strtoul(timeout_tenths, NULL, 10));
+	json_t *sections = json_pack("{s:[], s:[]}", "net", "disk");
+
+	array_each(option, tuning.options, tuning.count)
+		json_array_append_new(
+			json_object_get(sections, option->section),
+			json_sprintf("%s %u%s;", option->name, option->value, option->unit));
+	return sections;
+}
+
 int query_run(int count, char **arguments)
 {
 	json_auto_t *answer = NULL;
@@ -126,6 +141,8 @@ int query_run(int count, char **arguments)
 			query_drbd(arguments[1], (int)strtol(arguments[2], NULL, 10), arguments[3]);
 	} else if (count == 2 && strcmp(arguments[0], "round-trip") == 0) {
 		answer = describe_round_trip(strtod(arguments[1], NULL));
+	} else if (count == 4 && strcmp(arguments[0], "drbd-tuning") == 0) {
+		answer = describe_tuning(arguments[1], arguments[2], arguments[3]);
 	} else if (count == 3 && strcmp(arguments[0], "stacks") == 0) {
 		answer = query_change_stacks(arguments[1], arguments[2]);
 	} else if (count >= 3 && strcmp(arguments[0], "parts") == 0) {

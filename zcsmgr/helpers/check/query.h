@@ -25,6 +25,10 @@
  *     {"is_wan": BOOLEAN, "times": the advised ones, as in struct round_trip_times,
  *      "cost", "privacy", "third_site", "no_third_vote": the texts of round_trip.h}
  *
+ * drbd-tuning MBIT lan|wan TIMEOUT
+ *     {"net": [LINE...], "disk": [LINE...]} for a replication link of that speed; 0: unknown
+ *     TIMEOUT is DRBD's option of that name.
+ *
  * stacks IN_FORCE EDITED, the paths of two versions of zcsmgr.conf
  *     {"changed": [SERVICE...] that are added, removed, or get another stack,
  *      "need_stop": those of them that cannot take the change while they run,

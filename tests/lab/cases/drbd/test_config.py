@@ -2,6 +2,7 @@
 """What `check` makes of a DRBD configuration, and what the stand-in's drbdadm tells of it."""
 
 import json
+import re
 import signal
 from collections.abc import Callable
 
@@ -32,6 +33,32 @@ def test_a_right_common_section_is_enough(pair: Pair) -> None:
     driver = configure(pair.a, FENCED, "")
     assert findings(driver, "error") == []
     assert "drbd r0: fence-peer handler" in findings(driver, "ok")
+
+
+def tuning_notes(driver: Driver, speed: int) -> list[str]:
+    """What `zcsmgr check` prints about DRBD's speed, if all interfaces have that speed."""
+    driver.node.run("sh", "-ec", "mount -t tmpfs none /sys/class/net; cd /sys/class/net\n"
+                    "for name in $(ip -oneline address | cut -d' ' -f2); do\n"
+                    f"mkdir -p $name; echo {speed} >$name/speed; done", check=True)
+    shown = driver.node.run(f"{BUILD}/bin/zcsmgr", "check", "--config", str(driver.config)).out
+    return [line for line in shown.splitlines() if "can be faster" in line]
+
+
+@pytest.mark.parametrize("speed, link, lines", [
+    (10000, "its link of 10000", ["max-buffers 80000;", "ko-count 27;", "c-min-rate 40M;",
+                                  "c-max-rate 1250M;", "c-fill-target 8M;", "al-extents 6433;"]),
+    (-1, "an assumed link of 1000", ["max-buffers 8000;", "c-max-rate 125M;", "c-fill-target 4M;",
+                                     "al-extents 6433;"])])
+def test_the_options_of_0_5_get_a_note_until_its_lines_are_set(
+        pair: Pair, speed: int, link: str, lines: list[str]) -> None:
+    released = FENCED.replace("disk {", "net { timeout 15; } "
+                              "disk { c-min-rate 20M; c-max-rate 100M; c-fill-target 1M;")
+    (note,) = tuning_notes(configure(pair.a, released, ""), speed)
+    advised = re.findall(r"`([^`]*;)` in (\w+)", note)
+    assert note.startswith("OK ") and link in note and [line for line, _ in advised] == lines
+    own = "".join(f"{section} {{ {' '.join(line for line, place in advised if place == section)} }}"
+                  for section in ("net", "disk"))
+    assert tuning_notes(configure(pair.a, released, own), speed) == []
 
 
 # --- the handler, which is run as the kernel would ---

@@ -57,6 +57,9 @@ class Spec:
         self.dns_server = self.dns_key = ""
         self.round_trip_ms = 0.0
         self.wan_times: Dict[str, int] = {}  # what the round trip demands; empty for a pair at one site
+        # DRBD's rates and buffers, by section. These are for a setup that an older version has begun.
+        self.drbd_tuning: Dict[str, List[str]] = {
+            "net": [], "disk": ["c-min-rate 20M;", "c-max-rate 100M;", "c-fill-target 1M;"]}
         self.volume_group, self.size = "", 0
         self.qdevice = self.qdevice_address = self.watchdog = ""
         self.timing = "patient"
@@ -94,6 +97,11 @@ class Spec:
     @property
     def has_agents(self) -> bool:
         return all(node.fence for node in self.nodes)
+
+    @property
+    def drbd_timeout(self) -> int:
+        """In tenths of a second."""
+        return self.wan_times.get("drbd_tenths", 15)
 
     def site(self, node: Node) -> Site:
         if self.peer_vip and node.name == self.nodes[1].name:

@@ -3,7 +3,7 @@
 from base.host import Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
-from node import cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, replica, system
+from node import cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, query, replica, system
 from verbs.setup import dns, examples, files, generated, limits, sites
 from verbs.setup.adopt import adopt_survey
 from verbs.setup.spec import IN_PLACE, Node, Pair
@@ -77,6 +77,15 @@ def _check_network(pair: Pair) -> None:
                     "node may be fenced. Add a direct cable, and give its network with --link.")
 
 
+def _tune_drbd(pair: Pair) -> None:
+    """For the slower end of the replication link."""
+    spec = pair.spec
+    speeds = [network.speed_mbit(host, own.interface) for host, node in pair.members
+              for own in network.addresses(host) if own.ip == node.drbd_address]
+    spec.drbd_tuning = query.ask(pair.here, "drbd-tuning", str(min(filter(None, speeds), default=0)),
+                                 "wan" if spec.wan_times else "lan", str(spec.drbd_timeout))
+
+
 def _check_ports(pair: Pair) -> None:
     spec = pair.spec
     service_ports = ports.served(pair.peer, spec.vip) if spec.adoption else ports.SERVICE_PORTS[spec.service]
@@ -144,6 +153,7 @@ def _check_before_first_change(pair: Pair) -> None:
         _check_ports(pair)
         sites.measure(pair)
         sites.check_third_vote(pair)
+        _tune_drbd(pair)
     _check_service(pair)
     limits.note_timing(pair)
 
