@@ -15,8 +15,9 @@ from base.units import GIB, MIB, format_size
 from node import cluster, disks, drbd, lvm
 
 PREFIX = "zcsmgr-snapshot-"
-# Each first write to a chunk waits for a copy. With LVM's 4 KiB, deliveries are twice as slow.
-CHUNK = "512k"
+# Each first write to a chunk waits for a copy of all of it. With LVM's 4 KiB, deliveries are twice as slow.
+# With 512 KiB, a database's scattered writes cost the standby 256 times their size.
+CHUNK = "64k"
 # An XFS snapshot that is mounted with its UUID makes the mount of the replica fail.
 MOUNT_OPTIONS = {"ext3": "errors=continue", "ext4": "errors=continue", "xfs": "nouuid"}
 FS_IOC_SHUTDOWN, NO_LOG_FLUSH = 0x8004587D, 2  # the same for ext4 and XFS
