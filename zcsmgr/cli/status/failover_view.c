@@ -5,9 +5,11 @@
 #include "field.h"
 #include "output.h"
 #include "reasons.h"
+#include "resync.h"
 #include "text.h"
 
 enum { NAMED_MOST = 3 }; /* services in one line */
+enum { LINE_SIZE = 2048 };
 
 static const json_t *first_reason(const json_t *object, const char *question)
 {
@@ -38,12 +40,20 @@ const char *failover_view_obstacle(const json_t *service)
 	return field_text(reason, "text");
 }
 
-/* The obstacle without a leading "SERVICE: ", so that services with the same one share a line. */
-static const char *bare_obstacle(const json_t *service)
+/* The service's line without its name, so that services with the same obstacle share a line. */
+static bool describe_obstacle(const json_t *status, const json_t *service, char text[LINE_SIZE])
 {
-	const char *text = failover_view_obstacle(service), *name = field_text(service, "name");
+	const char *obstacle = failover_view_obstacle(service);
+	char end[RESYNC_SIZE];
 
-	return text ? names_without_service(text, name) : NULL;
+	if (!obstacle)
+		return false;
+	snprintf(text, LINE_SIZE, "not ready for failover");
+	if (resync_is_only_obstacle(service) && resync_describe_end(status, service, end))
+		text_append(text, LINE_SIZE, " until about %s", end);
+	text_append(text, LINE_SIZE, ": %s",
+		    names_without_service(obstacle, field_text(service, "name")));
+	return true;
 }
 
 void failover_view_print(FILE *out, const json_t *status)
@@ -55,12 +65,13 @@ void failover_view_print(FILE *out, const json_t *status)
 	size_t i;
 
 	json_array_foreach(json_object_get(status, "services"), i, service) {
-		obstacle = bare_obstacle(service);
-		if (!obstacle)
+		char line[LINE_SIZE];
+
+		if (!describe_obstacle(status, service, line))
 			continue;
-		if (!json_object_get(groups, obstacle))
-			json_object_set_new(groups, obstacle, json_array());
-		json_array_append_new(json_object_get(groups, obstacle),
+		if (!json_object_get(groups, line))
+			json_object_set_new(groups, line, json_array());
+		json_array_append_new(json_object_get(groups, line),
 				      json_string(field_text(service, "name")));
 	}
 	json_object_foreach(groups, obstacle, names) {
@@ -72,8 +83,7 @@ void failover_view_print(FILE *out, const json_t *status)
 		if (json_array_size(names) > NAMED_MOST)
 			text_append(subject, sizeof(subject), " and %zu more",
 				    json_array_size(names) - NAMED_MOST);
-		output_say(out, OUTPUT_WARNING, 0, "%s: not ready for failover: %s", subject,
-			   obstacle);
+		output_say(out, OUTPUT_WARNING, 0, "%s: %s", subject, obstacle);
 	}
 }
 

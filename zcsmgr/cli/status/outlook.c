@@ -12,6 +12,7 @@
 #include "failover_view.h"
 #include "field.h"
 #include "reasons.h"
+#include "resync.h"
 #include "verdict.h"
 
 #define NO_FAILOVER "no node takes over by itself"
@@ -276,16 +277,17 @@ static struct outlook while_degraded(const json_t *status, const json_t *service
 {
 	const char *active = field_text(service, "holder");
 	const json_t *worst = find_worst(reasons), *no_quorum = find(reasons, REASON_WHY_NO_QUORUM);
-	const json_t *unready = json_object_get(json_object_get(service, "failover"), "reasons");
 	double lease_s = field_number(status, "lease_left_s");
+	char end[RESYNC_SIZE];
+	bool has_end = resync_describe_end(status, service, end);
 
 	if (no_quorum && lease_s > 0 && field_is(status, "node", active))
 		return forecast(OUTLOOK_ACTION, no_quorum, "%s may self-fence in %.0f s", active,
 				lease_s);
-	if (json_array_size(unready) == 1 && find(unready, REASON_WHY_RESYNC) &&
-	    is_code(worst, REASON_WHY_DISK))
+	if (resync_is_only_obstacle(service) && is_code(worst, REASON_WHY_DISK))
 		return forecast(OUTLOOK_AUTOMATIC, worst,
-				"runs on %s, and can fail over after the resync", active);
+				"runs on %s, and can fail over after the resync%s%s", active,
+				has_end ? ", at about " : "", end);
 	return forecast(field_is(worst, "level", "error") ? OUTLOOK_ACTION : OUTLOOK_UNCERTAIN,
 			worst, "runs on %s, but %s", active,
 			failover_view_obstacle(service) ? "is not ready for failover"
