@@ -13,10 +13,11 @@ from contextlib import contextmanager, suppress
 from typing import Any, Dict, Iterator, NoReturn
 
 from base.outcome import Refusal, UsageError
+from base.units import format_duration
 
 STDIN, STDOUT, STDERR = 0, 1, 2
 WIDTH = 100
-PROGRESS_INTERVAL_S = 30  # without a terminal
+SHORTEST_PAUSE_S, LONGEST_PAUSE_S = 30, 600  # between lines of progress in a log
 BUSY_INTERVAL_S = 5
 BLOCKED_S = 0.2
 ERASE_LINE = "\r\033[K"
@@ -50,6 +51,11 @@ def write_or_drop(fd: int, text: str) -> None:
             signal.setitimer(signal.ITIMER_REAL, 0)
 
 
+def progress_pause_s(elapsed_s: float) -> float:
+    """The time until a log's next line of progress. It grows, so that work of days does not flood the log."""
+    return min(max(elapsed_s / 10, SHORTEST_PAUSE_S), LONGEST_PAUSE_S)
+
+
 class Console:
     def __init__(self, as_json: bool) -> None:
         self.as_json = as_json
@@ -59,6 +65,7 @@ class Console:
         self._output = write
         self._bold = False
         self._erase = ""
+        self._began = time.monotonic()
         self._next_progress = 0.0
 
     def leave_standard_output(self) -> None:
@@ -104,7 +111,7 @@ class Console:
             self._write(printable(text))
             self._erase = ERASE_LINE
         elif time.monotonic() >= self._next_progress:
-            self._next_progress = time.monotonic() + PROGRESS_INTERVAL_S
+            self._next_progress = time.monotonic() + progress_pause_s(time.monotonic() - self._began)
             self.line(text)
 
     @contextmanager
@@ -114,7 +121,7 @@ class Console:
 
         def count() -> None:
             while not ended.wait(BUSY_INTERVAL_S):
-                self.progress(f"{text} ({time.monotonic() - began:.0f} s)")
+                self.progress(f"{text} ({format_duration(time.monotonic() - began)})")
 
         thread = threading.Thread(target=count, daemon=True)
         thread.start()

@@ -4,11 +4,12 @@ import time
 from typing import List
 
 from base.changes import WAIT_S, Changes, wait
+from base.estimate import Estimate
 from base.host import LONG_S, Host, quote, wait_until
 from base.outcome import Failure, Refusal, Timeout
 from base.plan import Action, never
 from base.record import Record
-from base.units import format_duration, format_size
+from base.units import format_size
 from node import disks, drbd
 
 HAS_DATA = "the disks may hold data"  # From this mark on, --undo leaves disks and users alone.
@@ -106,7 +107,7 @@ def await_resync(changes: Changes, host: Host, volume: drbd.Volume) -> Action:
         return drbd.state(host, volume.resource, volume.number)
 
     def apply() -> None:
-        first = state = look()
+        state, estimate = look(), Estimate()
         began = moved = time.monotonic()
         while not state.is_synced:
             time.sleep(2)
@@ -118,7 +119,7 @@ def await_resync(changes: Changes, host: Host, volume: drbd.Volume) -> Action:
                               f"{state.disk}/{state.peer_disk}). See `zcsmgr status`")
             if now - began > changes.resync_timeout_s:
                 raise Timeout(f"the resync of {volume.resource} has not finished within --timeout")
-            done = first.out_of_sync - state.out_of_sync
-            left = f", about {format_duration(state.out_of_sync * (now - began) / done)}" if done > 0 else ""
-            changes.console.progress(f"  resync: {format_size(state.out_of_sync)} left{left}")
+            is_paused = state.replication.startswith("PausedSync")
+            end = ", paused" if is_paused else estimate.describe(state.out_of_sync)
+            changes.console.progress(f"  resync: {format_size(state.out_of_sync)} left{end}")
     return Action(host, f"(wait for the resync of {volume.resource})", lambda: look().is_synced, apply)

@@ -161,6 +161,10 @@ class Growth:
              lambda: active.state.size >= drbd.usable_size(self._size, MOST_SLOTS),
              "Remove any `size` from the resource file, and see `dmesg`").apply()
 
+    def _resize_filesystem(self, argv: List[str]) -> None:
+        with self._changes.console.busy("  growing the file system"):
+            self._active().host.run(*argv, timeout_s=LONG_S)
+
     def steps(self) -> List[Step]:
         here, active = self._here, self._active()
         resize = filesystems.grow_command(self.mount["device"], self.mount["directory"], self.mount["fstype"])
@@ -176,8 +180,7 @@ class Growth:
                 Action(here, f"zcsmgr maintenance off {self._service}", never, self.release),
                 *positions]),
             Step("Grow the file system", [
-                Action(active.host, " ".join(resize), never,
-                       lambda: self._active().host.run(*resize, timeout_s=LONG_S))]),
+                Action(active.host, " ".join(resize), never, lambda: self._resize_filesystem(resize))]),
             Step("Resync the new space (no failover is possible meanwhile)",
                  [self._await_resync()._replace(is_done=never)])]
 

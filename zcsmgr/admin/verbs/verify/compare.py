@@ -9,6 +9,7 @@ from collections import Counter
 from typing import Iterable, List, NamedTuple
 
 from base.console import Console
+from base.estimate import Estimate
 from base.host import Host
 from base.outcome import Failure
 from base.units import format_duration, format_size
@@ -65,13 +66,12 @@ class Suspects:
 
 
 def scan_all(host: Host, console: Console, volume: Volume, deadline: float) -> scan.Scan:
-    began = time.monotonic()
+    estimate = Estimate()
 
     def show(now: Volume) -> None:
         percent = volumes.verified_percent(host, now)
         if percent:
-            left_s = (time.monotonic() - began) * (100 - percent) / percent
-            console.progress(f"{volume.name}: {percent:.1f} %, about {format_duration(left_s)} left")
+            console.progress(f"{volume.name}: {percent:.1f} %{estimate.describe(100 - percent)}")
 
     console.line(f"{volume.name}: comparing {format_size(volume.blocks * BLOCK_BYTES)}")
     return scan.run(host, volume, range(volume.blocks), deadline, show)

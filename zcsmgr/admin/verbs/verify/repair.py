@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import List
 
 from base.console import Console
+from base.estimate import Estimate
 from base.host import Host, wait_until
 from base.outcome import Failure, Refusal, Timeout
 from base.units import format_size
@@ -66,6 +67,7 @@ def start_resync(host: Host, volume: Volume) -> None:
 
 def await_resync(host: Host, console: Console, group: List[Volume], deadline: float) -> None:
     least, progressed = float("inf"), time.monotonic()
+    estimate = Estimate()
     while True:
         group = [volumes.refresh(host, volume) for volume in group]
         left = sum(volume.state.out_of_sync for volume in group)
@@ -73,7 +75,8 @@ def await_resync(host: Host, console: Console, group: List[Volume], deadline: fl
             return
         if 0 < left < least:
             least, progressed = left, time.monotonic()
-            console.progress(f"{group[0].resource}: {format_size(left)} left to resync")
+            end = estimate.describe(left)
+            console.progress(f"{group[0].resource}: {format_size(left)} left to resync{end}")
         if time.monotonic() >= min(deadline, progressed + STALL_S):
             raise Timeout(f"{group[0].resource}: the resync has not finished. See `zcsmgr status` and "
                           "`dmesg`")
