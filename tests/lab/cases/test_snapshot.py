@@ -204,6 +204,16 @@ def test_a_command_that_hangs_is_ended_with_its_daemons(lab):
     assert "not finished within 4 s" in lab.published("backup")["text"]
 
 
+@pytest.mark.parametrize("verb", ["backup", "rehearse"])
+def test_the_progress_counts_the_reads_from_the_snapshot(lab, verb):
+    """tests/cli/test_progress.py has what follows from that count."""
+    with lab.running(STANDBY, verb, "tar -c /opt/zimbra/store | wc -c; sleep 611; exit 1") as job:
+        line = next(line for line in job.stderr if " running for " in line)
+        lab.exec(STANDBY, "pkill", "-f", "^sleep 611")
+        job.communicate(timeout=PATIENCE_S)
+    assert "iB read; the snapshot is 1 % full" in line
+
+
 def test_a_killed_run_is_cleaned_up_and_counts_as_failed(lab):
     with lab.running(STANDBY, "backup"):
         assert lab.ask(STANDBY, 1, "rehearse")["code"] == "REFUSED_BUSY"

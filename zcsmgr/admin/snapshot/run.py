@@ -8,19 +8,19 @@ from contextlib import contextmanager, suppress
 from typing import Any, Callable, Iterator, List, Optional
 
 from base import agent
-from base.console import Console
-from base.host import Host
+from base.console import Console, progress_pause_s
+from base.estimate import Estimate
+from base.host import LONG_S, Host
 from base.outcome import Failure, Interrupted, Refusal, Timeout, UsageError
 from base.units import format_duration, format_size, matching, parse_size
 from node import cluster, private_mounts
 from snapshot import leftovers, record, schedule, volume, watch
+from snapshot.reads import STALL_S, Reads
 from snapshot.schedule import DAY_S
 
 WORK = "/run/zcsmgr-snapshot"  # has content only in the run's mount namespace
-TIMEOUT_S = 6 * 3600.0
 POLL_S = 1.0
 FULLNESS_S = 5.0  # between two looks at the snapshot
-PROGRESS_S = 60.0
 RETRIES_S = 3 * 3600  # covers the later times of the shipped timers
 
 
@@ -64,6 +64,7 @@ class Run:
         self.began = time.monotonic()
         self.percent_full = 0.0
         self._watch = watch.Watch(host, status, self.name)
+        self._estimate = Estimate()
         self._snapshot = ""
         self._lock_fd = -1
         self._every_s = kind.every_s(options) if options.scheduled else 0
@@ -179,35 +180,57 @@ class Run:
         if self._snapshot:
             self.percent_full = volume.percent_full(self.host, self._snapshot)
 
-    def _show_progress(self) -> None:
-        """Whole lines, since the command writes to the same terminal."""
-        fullness = f"; the snapshot is {self.percent_full:.0f} % full" if self._snapshot else ""
-        self.console.line(f"{self.name}: {self.kind} running for {format_duration(self.elapsed_s)}{fullness}")
+    def _expected_end(self, reads: Reads) -> str:
+        """Nobody knows how much an incremental backup will read. One that takes much longer than the last is
+        probably reading everything, as the first one does."""
+        end = self._estimate.describe(reads.used_bytes - reads.read_bytes)
+        last_s = record.read(self.host, self.name, self.kind).get("duration_s", 0)
+        if self.elapsed_s < 2 * last_s:
+            return f"; the last backup took {format_duration(last_s)}"
+        return f"; if all {format_size(reads.used_bytes)} are read{end}" if end else ""
 
-    def _supervise(self, process: "subprocess.Popen[bytes]") -> None:
-        timeout_s = self.options.timeout or TIMEOUT_S
+    def _show_progress(self, reads: Reads) -> None:
+        """Whole lines, since the command writes to the same terminal."""
+        amount = f"; {format_size(reads.read_bytes)} read" if reads.read_bytes else ""
+        fullness = f"; the snapshot is {self.percent_full:.0f} % full" if self._snapshot else ""
+        end = self._expected_end(reads) if self.kind == schedule.BACKUP.name else ""
+        self.console.line(f"{self.name}: {self.kind} running for {format_duration(self.elapsed_s)}{amount}"
+                          f"{fullness}{end}")
+
+    def _check_time(self, reads: Reads) -> None:
+        """--timeout replaces the limit on a stall, for a command that works for long without reading."""
+        timeout_s = self.options.timeout or LONG_S
+        if self.elapsed_s > timeout_s:
+            longer = ", or give a longer --timeout" if timeout_s < LONG_S else ""
+            raise Timeout(f"not finished within {format_duration(timeout_s)}. Find out what is slow{longer}")
+        if reads.is_stalled and not self.options.timeout:
+            raise Timeout(f"no progress for {format_duration(STALL_S)} in reading the data. Find out what "
+                          "hangs. If the command needs that long for other work, give --timeout")
+
+    def _supervise(self, process: "subprocess.Popen[bytes]", reads: Reads) -> None:
         looked = shown = time.monotonic()
         while True:
             with suppress(subprocess.TimeoutExpired):
                 process.wait(POLL_S)
                 return
             self._watch.check()
-            if self.elapsed_s > timeout_s:
-                raise Timeout(f"not finished within {format_duration(timeout_s)}. Find out what hangs, or "
-                              "give a longer --timeout")
             if time.monotonic() > looked + FULLNESS_S:
                 looked = time.monotonic()
                 self._check_snapshot()
-            if time.monotonic() > shown + PROGRESS_S:
+            reads.update()
+            self._check_time(reads)
+            if time.monotonic() > shown + progress_pause_s(self.elapsed_s):
                 shown = time.monotonic()
-                self._show_progress()
+                self._show_progress(reads)
 
-    def execute(self, argv: List[str], grace_s: float, **more: Any) -> int:
+    def execute(self, argv: List[str], grace_s: float, directory: str, **more: Any) -> int:
         """Returns the exit code, when none of the command's processes is left. The snapshot was valid all
-        the time. grace_s: as for leftovers.end_processes(); more: for Popen."""
+        the time. grace_s: as for leftovers.end_processes(); directory: has the data that the command reads;
+        more: for Popen."""
+        reads = Reads(self.host, directory)
         process = subprocess.Popen(["ionice", "-t", "-c2", "-n7", *argv], preexec_fn=_give_way, **more)
         try:
-            self._supervise(process)
+            self._supervise(process, reads)
         finally:
             with leftovers.undisturbed():
                 leftovers.end_processes(grace_s)

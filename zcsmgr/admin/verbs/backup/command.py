@@ -71,7 +71,7 @@ def _execute(job: runs.Run, directory: str, outside: List[str]) -> None:
     os.umask(options.umask)
     try:
         with access.watched(directory, job.console.line) as was_read:
-            code = job.execute(options.command, GRACE_S, stdout=STDERR if options.json else None,
+            code = job.execute(options.command, GRACE_S, directory, stdout=STDERR if options.json else None,
                                cwd=options.directory if os.path.isdir(options.directory) else "/",
                                env={**os.environ, "ZCSMGR_SERVICE": job.name, "ZCSMGR_DIRECTORY": directory,
                                     "ZCSMGR_NOT_ON_SNAPSHOT": "\n".join(outside)})

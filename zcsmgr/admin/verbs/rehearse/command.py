@@ -72,7 +72,8 @@ def _start_container(job: runs.Run, home: str, account: Optional[Account], absen
         "network": os.readlink("/proc/self/ns/net"), "command": command, "account": account,
         "stored_mail": {"is_complete": bool(job.options.restored), "absent": absent, "before": int(began)},
         "sysctls": {path: host.text(path) for path in SYSCTLS}}), 0o600)
-    code = job.execute(container.command(host, home), 0.0, stdin=None if command else subprocess.DEVNULL,
+    code = job.execute(container.command(host, home), 0.0, container.DATA,
+                       stdin=None if command else subprocess.DEVNULL,
                        stdout=STDERR if job.options.json else None)
     report = host.read_object(container.ROOT + inside.REPORT)
     if not report:
