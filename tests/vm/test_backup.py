@@ -106,6 +106,18 @@ def test_a_time_that_passes_during_a_run_starts_no_further_run(lab, passive):
     lab.shell(passive, f"systemctl stop {UNIT}.timer; zcsmgr backup --forget")
 
 
+def test_a_long_run_shows_its_reads_and_can_be_stopped(lab, passive):
+    lab.put(passive, "/etc/zcsmgr/backup", "#!/bin/sh\ntar -c /opt/zimbra/conf | wc -c\nexec sleep 611\n")
+    since = lab.shell(passive, "date +@%s").strip()
+    lab.shell(passive, f"chmod +x /etc/zcsmgr/backup; systemctl start {UNIT}")
+    lab.until("the reads are shown", lambda: "iB read; the snapshot is" in lab.shell(
+        passive, f"journalctl -o cat -u {UNIT} --since {since}"), 300, 3)
+    lab.shell(passive, "systemctl stop zcsmgr-backup@zimbra")
+    wait_clean(lab, passive)
+    assert lab.service(passive)["backup"]["result"] == "interrupted"
+    lab.shell(passive, "zcsmgr backup --forget")
+
+
 def test_an_automounted_destination_works_and_a_unit_does_not_see_the_snapshot(lab, passive):
     lab.shell(passive, "systemd-mount --automount=yes --type tmpfs tmpfs /mnt/nas")
     lab.shell(passive, "zcsmgr backup --force -- tar -cf /mnt/nas/conf.tar /opt/zimbra/conf")
