@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import subprocess
+import time
 
 import pytest
 
@@ -20,6 +21,13 @@ since_s, search_s, read_s = 0, float("inf"), float("inf")
 files = listing.Listing("root", since_s, sys.argv[2])
 files.search(search_s)
 files.report("list", read_s)
+"""
+NOTE_DIRECTORIES = """
+def scandir(path, real=os.scandir):
+    with open("read", "ab") as notes:
+        notes.write(path + b" ")
+    return real(path)
+os.scandir = scandir
 """
 
 
@@ -105,6 +113,72 @@ def test_of_too_many_files_the_newest_are_read(root):
     mails, totals = examine(root, "listing.KEPT = 250")
     assert [mail["path"] for mail in mails] == [f"/x{number}" for number in range(299, 99, -1)]
     assert totals["mails"] == 250 and not totals["all"]
+
+
+def deliver(root: pathlib.Path, *paths: str) -> None:
+    for path in paths:
+        (root / path).parent.mkdir(parents=True, exist_ok=True)
+        (root / path).write_bytes(MAIL)
+
+
+def split() -> str:
+    """Lets a second begin. Returns the preparation for a search since then, which notes what it reads."""
+    since_s = int(time.time()) + 1
+    time.sleep(since_s + 0.05 - time.time())
+    return f"{NOTE_DIRECTORIES}since_s = {since_s}\n"
+
+
+def directories_read(root: pathlib.Path) -> set[str]:
+    return set((root.parent / "read").read_text().split())
+
+
+@pytest.mark.parametrize("old, new", [("store/0/7/msg/0", "store/0/7/msg/1"),
+                                      ("hsm/1/4097/msg/12", "store2/0/1/msg/0"),
+                                      ("home/a/cur", "home/a/new")])
+def test_a_directory_of_old_mail_is_not_read(root: pathlib.Path, old: str, new: str) -> None:
+    deliver(root, f"{old}/1-1.msg", f"{new}/2-2.msg", "home/a/tmp/1")
+    prepare = split()
+    deliver(root, f"{new}/3-3.msg")
+    mails, totals = examine(root, prepare + "listing.WRITING_S = 0")
+    assert [mail["path"] for mail in mails] == [f"/{new}/3-3.msg"] and totals["all"]
+    assert f"root/{old}" not in directories_read(root) and f"root/{new}" in directories_read(root)
+
+
+def test_new_mail_is_found_among_old_directories(root: pathlib.Path) -> None:
+    rewritten = ["spool/deferred/A/A1", "store/incoming/1.msg", "spool/new/1", "index/0/7/index/0/segments"]
+    deliver(root, *rewritten, *(f"store/0/{mailbox}/msg/0/1-1.msg" for mailbox in range(1, 5)),
+            "store/0/4/msg/0/saved/1")
+    prepare = split()
+    deliver(root, *rewritten, "store/0/1/msg/0/2-2.msg", "store/0/4/msg/0/saved/2")
+    os.link(root / "store/0/2/msg/0/1-1.msg", root / "store/0/3/msg/0/2-2.msg")
+    (root / "store/0/1").rename(root / "store/0/9")
+    mails, totals = examine(root, prepare + "listing.WRITING_S = 0")
+    assert totals["all"] and {mail["path"][1:] for mail in mails} == {
+        *rewritten, "store/0/9/msg/0/2-2.msg", "store/0/3/msg/0/2-2.msg", "store/0/4/msg/0/saved/2"}
+
+
+def test_a_blob_that_was_being_written_at_the_split_is_found(root: pathlib.Path) -> None:
+    deliver(root, "store/0/7/msg/0/1-1.msg")
+    prepare = split()
+    deliver(root, "store/0/7/msg/0/1-1.msg")
+    assert counts(root, prepare) == (1, 0, True)
+
+
+def test_without_the_time_of_the_split_only_the_newest_directories_are_read(root: pathlib.Path) -> None:
+    deliver(root, "store/0/7/msg/0/1-1.msg")
+    split()
+    deliver(root, *(f"store/0/7/msg/1/{item}-1.msg" for item in range(3)))
+    mails, totals = examine(root, NOTE_DIRECTORIES + "listing.WRITING_S, listing.KEPT = 0, 3")
+    assert len(mails) == 3 and not totals["all"] and totals["written"]
+    assert "root/store/0/7/msg/0" not in directories_read(root)
+
+
+def test_the_last_write_is_known_although_the_time_runs_out_in_the_store(root: pathlib.Path) -> None:
+    split()
+    deliver(root, "store/0/7/msg/0/1-1.msg")
+    _, totals = examine(root, NOTE_DIRECTORIES + """search_s = 1
+listing.time.monotonic = lambda: os.path.exists("read") and open("read").read().count("msg/0")""")
+    assert not totals["all"] and totals["written"] == int((root / "store/0/7/msg/0").stat().st_ctime)
 
 
 @pytest.mark.parametrize("remark, shown", [(b"gr\xc3\xbc\xc3", "grü?"), (b'"' * 699, "...")])

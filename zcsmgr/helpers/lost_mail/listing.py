@@ -5,10 +5,15 @@ Prints a line of JSON for each of the newest mails ({"date", "from", "subject", 
 {"since": SECONDS | null, "mails", "others", "all": whether every file was examined, "remark": TEXT | null,
 "file": PATH | null, "written": SECONDS | null}. That file has the full list, including unreadable files,
 which count neither as mails nor as others. "written" is the last change of any file, also before the given
-time."""
+time.
+
+A mail in Zimbra's store or in a Maildir is written once, so it is no newer than its directory. Those
+directories are read last, the newest first, and only as long as they can add to the list. Everything else,
+such as a mail queue, is always read."""
 import heapq
 import json
 import os
+import re
 import sys
 import time
 from contextlib import suppress
@@ -21,6 +26,8 @@ DEPTH = 64  # of nested directories
 REPORTED = 200  # mails that get a line of JSON; drbd_examine.c has room for them
 LINE_BYTES = 511  # less than DRIVER_LINE
 FROM_BYTES, PATH_BYTES, REMARK_BYTES = 79, 159, 299
+BLOB_DIRECTORY = re.compile(rb".*/\d+/\d+/msg/\d+", re.S)  # VOLUME/GROUP/MAILBOX/msg/GROUP
+WRITING_S = 600  # Zimbra may still write to a blob so long after it has created the file.
 
 
 def _send(line: Dict[str, object]) -> None:
@@ -44,34 +51,61 @@ def _save(path: str, rows: Iterator[str]) -> Optional[str]:
     return path
 
 
+def _is_mail_directory(entry: "os.DirEntry[bytes]") -> bool:
+    """Neither kind has subdirectories. More than two links disprove that; btrfs always counts one."""
+    is_maildir = entry.name in (b"cur", b"new") and all(
+        os.path.isdir(os.path.join(entry.path, b"..", name)) for name in (b"cur", b"new", b"tmp"))
+    return bool(is_maildir or BLOB_DIRECTORY.fullmatch(entry.path)) and entry.stat().st_nlink <= 2
+
+
 class Listing:
     def __init__(self, root: str, since_s: int, remark: str) -> None:
         self._root, self._since_s, self._remark = os.fsencode(root), since_s, remark
         self._newest: List[Tuple[int, bytes]] = []  # a heap of (ctime in ns, path)
+        self._mail_directories: List[Tuple[int, bytes]] = []  # (ctime in ns, path)
         self._found = self._mails = self._others = self._written_ns = 0
-        self._searched_all = True
+        self._searched_all, self._knows_last_write = True, False
 
     def search(self, until_s: float) -> None:
         try:
             self._walk(self._root, 0, until_s)
+            self._knows_last_write = self._searched_all
+            self._read_mail_directories(until_s)
         except MemoryError:
             self._searched_all = False
             self._remark = ("this list is incomplete because that node ran out of memory; free some memory "
                             "and try again")
 
-    def _walk(self, directory: bytes, depth: int, until_s: float) -> None:
+    def _walk(self, directory: bytes, depth: int, until_s: float, may_postpone: bool = True) -> None:
         with os.scandir(directory) as entries:
             for entry in entries:
                 if depth > DEPTH or time.monotonic() >= until_s:
                     self._searched_all = False
                     return
                 try:
-                    if entry.is_dir(follow_symlinks=False):
-                        self._walk(entry.path, depth + 1, until_s)
-                    elif entry.is_file(follow_symlinks=False):
+                    if entry.is_file(follow_symlinks=False):
                         self._add(entry.stat().st_ctime_ns, entry.path)
+                    elif entry.is_dir(follow_symlinks=False):
+                        if may_postpone and _is_mail_directory(entry):
+                            self._mail_directories.append((entry.stat().st_ctime_ns, entry.path))
+                            self._written_ns = max(self._written_ns, entry.stat().st_ctime_ns)
+                        else:
+                            self._walk(entry.path, depth + 1, until_s, may_postpone)
                 except OSError:  # The entry may be a mail.
                     self._searched_all = False
+
+    def _read_mail_directories(self, until_s: float) -> None:
+        for time_ns, path in sorted(self._mail_directories, reverse=True):
+            latest_ns = time_ns + WRITING_S * 10**9
+            if latest_ns < self._since_s * 10**9 or (self._found > KEPT and latest_ns < self._newest[0][0]):
+                return
+            try:
+                self._walk(path, 0, until_s, may_postpone=False)
+            except OSError:
+                self._searched_all = False
+            if time.monotonic() >= until_s:
+                self._searched_all = False
+                return
 
     def _add(self, time_ns: int, path: bytes) -> None:
         self._written_ns = max(self._written_ns, time_ns)
@@ -109,4 +143,4 @@ class Listing:
         _send({"since": self._since_s or None, "mails": self._mails, "others": self._others,
                "all": self._searched_all and self._mails + self._others == self._found,
                "remark": clean(self._remark, REMARK_BYTES) or None, "file": saved,
-               "written": (self._searched_all and self._written_ns // 10**9) or None})
+               "written": (self._knows_last_write and self._written_ns // 10**9) or None})
