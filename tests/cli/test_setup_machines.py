@@ -85,7 +85,7 @@ def cutover_stages(state, addresses_after_reapply):
         "ip address del 172.17.18.190/24 dev eth0": becomes(OWN),
         "nmcli device reapply eth0": becomes(addresses_after_reapply)})
     spec = example_pair(peer_vip="172.17.19.190", peer_network="172.17.19.0/24")
-    stages = cutover._stages(Pair(spec, here, None, None, None, {}))
+    stages = cutover._stages(Pair(spec, here, None, None, None, {}), None)
     return here, [stage for text, stage in stages if "to forget 172.17.18.190" in text]
 
 

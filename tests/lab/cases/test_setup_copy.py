@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """An adoption by copy loses nothing and reads no holes, whatever writes meanwhile."""
 
+import json
 import re
 import sys
 
@@ -9,6 +10,7 @@ import pytest
 from setup_server import HOME, MAILDROP, Server
 
 OLD = f"{HOME}.before-zcsmgr"
+RECORD = "/var/lib/zcsmgr/setup.json"
 SEND = "if echo hi | /run/sendmail root; then echo accepted; else echo refused; fi >>/run/sent 2>/dev/null"
 STOP_THERE = "touch /run/reached; sleep 1000"
 # As slapd does. Only the first write to a clean page changes the file's times.
@@ -22,6 +24,13 @@ for word in ("first", "later"):
     mapping[:5] = word.encode()
     open(f"/run/wrote-{word}", "w").close()
 """
+# Day-old blobs, two in each of nine mailboxes on two volumes, and a link between two mailboxes.
+OLD_MAIL = f"""cd {HOME}
+    for directory in store/0/1 store/0/2 store/0/3 store/0/4 store/0/5 store/0/6 store/0/7 hsm/0/1 hsm/0/2; do
+        mkdir -p $directory/msg/0
+        for item in 1 2; do echo $directory $item >$directory/msg/0/$item-1.msg; done
+    done
+    ln hsm/0/1/msg/0/1-1.msg hsm/0/2/msg/0/3-1.msg; touch -d yesterday */0/*/msg/0/*"""
 
 
 @pytest.fixture
@@ -51,7 +60,7 @@ def test_every_mail_that_sendmail_has_accepted_is_on_the_new_disk(server):
     server.shell(SEND)
     answers = server.shell("cat /run/sent").split()
     assert queued(server) == answers.count("accepted")
-    assert answers == ["accepted", "refused", "accepted"]
+    assert answers == ["accepted", "accepted", "refused", "accepted"]
 
 
 def test_a_mail_whose_submission_has_begun_is_waited_for(server):
@@ -169,3 +178,84 @@ def test_a_power_cut_in_the_last_pass_loses_nothing(server, way):
         server.apply("copy")
         server.cut_over()
     assert inventory(server, HOME) == before and queued(server) == 1
+
+
+def adopt(server: Server, meanwhile: str, before: str = "") -> None:
+    """One run, in which the last pass may skip what the earlier ones have compared."""
+    server.shell(f"{OLD_MAIL}\n{before}\nsleep 3")
+    server.put("/run/meanwhile", f"cd {HOME}\n{meanwhile}")
+    server.cut_over("both")
+    assert_copied(server)
+    others = "find . -name lost+found -o ! -type f -printf '%p %y %U:%G %m %l\\n' | sort"
+    assert server.shell(f"cd {HOME}; {others}") == server.shell(f"cd {OLD}; {others}")
+
+
+def test_the_last_pass_looks_only_at_the_changed_mailboxes(server: Server) -> None:
+    server.put("/run/before-rsync", 'exec >/run/compared; set -- -ii "$@"')
+    adopt(server, "echo new >store/0/1/msg/0/3-1.msg; ln store/0/2/msg/0/1-1.msg store/0/1/msg/0/4-1.msg")
+    assert set(re.findall(r"(\w+/0/\d)/msg/0/(\d)-1.msg", server.shell("cat /run/compared"))) == {
+        *(("store/0/1", item) for item in "1234"), ("store/0/2", "1")}
+
+
+def test_no_change_in_the_store_is_missed(server: Server) -> None:
+    adopt(server, """rm store/0/1/msg/0/1-1.msg; rm -r store/0/2
+        mv store/0/3/msg/0/1-1.msg store/0/3/msg/0/1-2.msg
+        mv store/0/4 swapped; mv store/0/5 store/0/4; mv swapped store/0/5; chown -R zimbra store/0/6
+        mkdir store/0/7/msg/1; ln store/0/7/msg/0/1-1.msg store/0/7/msg/1/4096-1.msg; mv hsm/0/2 hsm/0/8
+        mkdir '#new' 'a b'; echo new >'#new/file'; rm -r libexec; ln -s conf libexec""")
+
+
+def test_links_to_an_unchanged_directory_survive_a_deletion(server: Server) -> None:
+    adopt(server, "rm hsm/0/2/msg/0/4-1.msg", before="ln hsm/0/1/msg/0/1-1.msg hsm/0/2/msg/0/4-1.msg")
+
+
+def test_only_finished_blobs_are_taken_as_unchanging(server: Server) -> None:
+    files = ("store/0/1/msg/0/notes store/0/2/msg/0/sub/1-1.msg index/0/1/index/0/1-1.msg "
+             "store/0/3/msg/0/3-1.msg")
+    adopt(server, f"for file in {files}; do echo more >>$file; done; chown root store/0/4/msg/0/1-1.msg",
+          before=f"""mkdir -p store/0/2/msg/0/sub index/0/1/index/0; touch -d yesterday {files}
+              echo begun >store/0/3/msg/0/3-1.msg; chown postfix store/0/4/msg/0/1-1.msg""")
+
+
+def test_changes_during_the_previous_pass_are_copied(server: Server) -> None:
+    """A blob arrives behind each pass. One mailbox is away while rsync runs, and so loses its copy."""
+    server.put("/run/before-rsync", f"[ ! -e /run/second ] || mv {HOME}/store/0/2 {HOME}/away")
+    server.put("/run/after-rsync", f"""[ -e {HOME}/store ] || exit 0; cd {HOME}; touch /run/second
+        echo $$ >store/0/1/msg/0/$$-1.msg; [ ! -e away ] || mv away store/0/2""")
+    adopt(server, "rm /run/before-rsync")
+
+
+def test_a_database_and_a_replaced_link_are_copied_beside_skipped_blobs(server: Server) -> None:
+    adopt(server, "echo end >>'db/a [copy]*'; rm index; cp -a /run/index index; echo new >index/new",
+          before="truncate -s 80G 'db/a [copy]*'; install -D /dev/null /run/index/file; ln -s /run/index")
+    assert server.shell("ls /run/index") == "file\n"
+
+
+def test_a_repeated_command_compares_every_blob(server: Server) -> None:
+    server.shell(f"{OLD_MAIL}; sleep 3")
+    server.apply("copy")
+    server.power_cut()
+    server.shell(f"echo edited >{HOME}/store/0/1/msg/0/1-1.msg")
+    server.put("/run/meanwhile", "")
+    server.cut_over("both")
+    assert_copied(server)
+
+
+def test_a_change_is_copied_after_the_clock_was_set_back(server: Server) -> None:
+    """The clock is the host's. So the record is changed, as if it had been written an hour ahead."""
+    change = f"echo $0 >{HOME}/db/queue; touch -d 2020-01-01 {HOME}/db/queue"
+    server.shell(f"sh -c '{change}' old")
+    server.apply("copy")
+    record = json.loads(server.shell(f"cat {RECORD}"))
+    for key in ("began", "copy_began", "copy_synced"):
+        record["answers"][key] += 3600
+    server.put(RECORD, json.dumps(record))
+    server.shell(f"sh -c '{change}' new")
+    server.cut_over()
+    assert server.shell(f"cat {HOME}/db/queue") == "new\n"
+
+
+def test_a_long_pass_shows_its_expected_end(server: Server) -> None:
+    server.shell(f"head -c 60M /dev/urandom >{HOME}/db/large")
+    server.put("/run/before-rsync", 'rm /run/before-rsync; set -- --bwlimit=6M "$@"')
+    assert re.search(r"copying: [\d.]+ MiB left, about \d+ (s|min)", server.apply("copy"))

@@ -49,7 +49,8 @@ spec = Spec([Node("astapor", "astapor")])
 vars(spec).update(vip="172.17.18.190", network="172.17.18.0/24")
 vars(spec.nodes[0]).update(interface="eth0", address="172.17.18.191")
 cutover.network_manager.SETTLE_S = {}
-stage, = [stage for text, stage in cutover._stages(SimpleNamespace(spec=spec, here=here)) if "forget" in text]
+stages = cutover._stages(SimpleNamespace(spec=spec, here=here), None)
+stage, = [stage for text, stage in stages if "forget" in text]
 try:
     stage()
 except Failure as failure:

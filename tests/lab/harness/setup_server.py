@@ -38,7 +38,9 @@ TOOLS = {
     "drbdadm": "[ $1 != create-md ] || { echo 'no DRBD here' >&2; exit 1; }",
     # The root file system is the host's, and may have much to write.
     "sync": '[ "$2" = / ] || exec /bin/sync "$@"',
-    "rsync": '/usr/bin/rsync "$@" || exit; [ ! -e /run/after-rsync ] || . /run/after-rsync'}
+    "rsync": """[ ! -e /run/before-rsync ] || . /run/before-rsync
+        /usr/bin/rsync "$@" || exit
+        [ ! -e /run/after-rsync ] || . /run/after-rsync"""}
 # EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_LOGFLUSH: the journal is written, and file contents are not.
 SHUTDOWN = ("import fcntl, os, sys\n"
             "fcntl.ioctl(os.open(sys.argv[1], 0), 0x8004587d, (1).to_bytes(4, sys.byteorder))")
@@ -88,7 +90,7 @@ class Server:
         until(lambda: os.path.exists(f"/proc/{self._init}/root{path}"), f"{path} exists", 60)
 
     def begin(self, step):
-        """step: copy, cutover or undo."""
+        """step: copy, cutover, undo; or both, which runs /run/meanwhile between the first two."""
         return self._start(sys.executable, f"{HERE}/setup_steps.py", self.disk, step)
 
     def apply(self, step, code=0):
@@ -97,8 +99,8 @@ class Server:
         assert process.returncode == code, output
         return output
 
-    def cut_over(self):
-        output = self.apply("cutover", 2)
+    def cut_over(self, step="cutover"):
+        output = self.apply(step, 2)
         assert "ROLLED_BACK" in output and "no DRBD here" in output, output
         assert self.shell(f"findmnt -no SOURCE {HOME}").strip() == self.disk
         return output

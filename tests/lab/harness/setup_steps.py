@@ -6,6 +6,7 @@ import argparse
 import os
 import sys
 import time
+from functools import partial
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../zcsmgr/admin"))
@@ -13,11 +14,11 @@ from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402
 from base.outcome import Failure  # noqa: E402
-from base.plan import Plan, Step  # noqa: E402
+from base.plan import Plan, Step, never  # noqa: E402
 from base.record import Record  # noqa: E402
 from base.review import Review  # noqa: E402
 from verbs.setup import undo  # noqa: E402
-from verbs.setup.adopt import cutover, mail_copy  # noqa: E402
+from verbs.setup.adopt import copy_pass, cutover, mail_copy  # noqa: E402
 from verbs.setup.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
 from zimbra import holds  # noqa: E402
 
@@ -41,7 +42,10 @@ def main(disk, step):
     if step == "undo":
         undo.run(pair, argparse.Namespace(dry_run=False, yes=True))
         return
-    actions = {"copy": lambda: mail_copy.actions(pair), "cutover": lambda: [cutover.action(pair)],
+    copier = copy_pass.Copier(pair)
+    copy, stop = partial(mail_copy.actions, pair, copier), partial(cutover.action, pair, copier)
+    meanwhile = pair.changes.command(pair.here, ["sh", "-e", "/run/meanwhile"], never)
+    actions = {"copy": copy, "cutover": lambda: [stop()], "both": lambda: [*copy(), meanwhile, stop()],
                "hold": lambda: holds.step(pair.changes, [pair.here]).actions}[step]()
     Plan(pair.changes.console, [Step(step, actions)]).apply()
 

@@ -11,6 +11,7 @@ from base.outcome import Refusal
 from base.plan import Action, Step, never
 from node import cluster, daemon, drbd, lvm, network, replica, systemd
 from verbs.setup.adopt import cutover, mail_copy
+from verbs.setup.adopt.copy_pass import Copier
 from verbs.setup.spec import BY_COPY, Pair
 from zimbra import zimbra
 
@@ -57,12 +58,13 @@ def steps(pair: Pair, is_serving: bool) -> List[Step]:
     """If an interruption has left Zimbra stopped, a difference between the nodes must not keep mail down."""
     spec, changes, here, peer = pair.spec, pair.changes, pair.here, pair.peer
     own, other = spec.nodes
+    copier = Copier(pair)
 
     def before_cutover(action: Action) -> Action:
         return action._replace(is_done=lambda: cutover.has_daemon(pair))
 
     if spec.adoption == BY_COPY:
-        room = Step("Copy the mail to the new disk, while it is served", mail_copy.actions(pair))
+        room = Step("Copy the mail to the new disk, while it is served", mail_copy.actions(pair, copier))
     else:
         room = Step("Make room for DRBD's metadata", [] if own.meta_disk else lvm.extend(
             changes, here, own.disk, drbd.disk_size_for(spec.data_size, spec.slots)))
@@ -78,4 +80,4 @@ def steps(pair: Pair, is_serving: bool) -> List[Step]:
                 before_cutover(module), before_cutover(daemon.check(changes.console, here, is_expected)),
                 *([compare_nodes(changes.console, pair.hosts)] if is_serving else [])]),
             Step("Put DRBD below Zimbra (mail is down during this step)", [
-                cutover.action(pair), systemd.enable(changes, here, daemon.UNIT)])]
+                cutover.action(pair, copier), systemd.enable(changes, here, daemon.UNIT)])]

@@ -17,6 +17,7 @@ from base.plan import Action
 from base.units import format_duration
 from node import cluster, daemon, disks, drbd, filesystems, network, network_manager, replica, systemd
 from verbs.setup.adopt import mail_copy, plain_server
+from verbs.setup.adopt.copy_pass import Copier
 from verbs.setup.spec import BY_COPY, OLD_SUFFIX, Pair
 from zimbra.zimbra import HOME, UNIT
 
@@ -95,10 +96,10 @@ def _start_daemon(pair: Pair) -> None:
     pair.here.run("systemctl", "start", daemon.UNIT)
 
 
-def _stages(pair: Pair) -> List[Tuple[str, Callable[[], None]]]:
+def _stages(pair: Pair, copier: Copier) -> List[Tuple[str, Callable[[], None]]]:
     spec, here, resource = pair.spec, pair.here, pair.spec.resource
     last_copy = (f"(rename {HOME}, copy the last changes, and keep it as {HOME}{OLD_SUFFIX})",
-                 lambda: mail_copy.commit(pair))
+                 lambda: mail_copy.commit(pair, copier))
     reload = " && ".join(map(quote, network_manager.reload_commands(here, spec.nodes[0].interface)))
     return [(f"(disable the boot service {UNIT}, and {HOME} in /etc/fstab)", lambda: _leave_boot(pair)),
             ("zmcontrol stop", lambda: plain_server.stop(here)),
@@ -137,10 +138,10 @@ def go_back(pair: Pair) -> None:
     plain_server.start(here)
 
 
-def _hand_over(pair: Pair) -> None:
+def _hand_over(pair: Pair, copier: Copier) -> None:
     here, console = pair.here, pair.changes.console
     began = time.monotonic()
-    for text, stage in [] if has_daemon(pair) else _stages(pair):
+    for text, stage in [] if has_daemon(pair) else _stages(pair, copier):
         console.line(f"  {here.name}: {text}")
         stage()
     daemon.await_start(console, here, pair.spec.service)
@@ -148,9 +149,9 @@ def _hand_over(pair: Pair) -> None:
     console.line(f"  Zimbra is up again after {format_duration(time.monotonic() - began)}.")
 
 
-def _hand_over_or_go_back(pair: Pair) -> None:
+def _hand_over_or_go_back(pair: Pair, copier: Copier) -> None:
     try:
-        _hand_over(pair)
+        _hand_over(pair, copier)
     except Exception as cause:  # Even a bug must not leave mail down.
         pair.changes.console.line(f"  Failed: {cause}\n  Going back to Zimbra without DRBD ...")
         try:
@@ -162,10 +163,11 @@ def _hand_over_or_go_back(pair: Pair) -> None:
                       "configuration", "ROLLED_BACK") from None
 
 
-def action(pair: Pair) -> Action:
+def action(pair: Pair, copier: Copier) -> Action:
     def apply() -> None:
         pair.changes.remember(pair.here, go_back=True)
         with _uninterrupted():
-            _hand_over_or_go_back(pair)
-    lines = ["(if one of these fails, go back to Zimbra without DRBD)", *(text for text, _ in _stages(pair))]
+            _hand_over_or_go_back(pair, copier)
+    lines = ["(if one of these fails, go back to Zimbra without DRBD)",
+             *(text for text, _ in _stages(pair, copier))]
     return Action(pair.here, "\n".join(lines), lambda: pair.changes.record.has(HANDED_OVER), apply)

@@ -6,7 +6,6 @@ program, as on a standby, so nothing is accepted that the pass would miss. The s
 Before it only the old directory counts, and after it only the new disk, which is never again the target of a
 copy."""
 import os
-import time
 from typing import List
 
 from base.host import Host, quote
@@ -20,7 +19,7 @@ from zimbra.zimbra import HOME
 
 COMMITTED = "the mail is on the new disk"
 FROZEN = f"{HOME}.being-copied"
-PASSES, SHORT_PASS_S = 4, 60
+PASSES, SHORT_PASS_S = 4, 10
 
 
 def is_pending(pair: Pair) -> bool:
@@ -44,35 +43,40 @@ def thaw(host: Host) -> None:
         host.run("sync", os.path.dirname(HOME))
 
 
-def _copy_while_serving(pair: Pair) -> None:
+def catch_up(copier: copy_pass.Copier) -> None:
+    """A pass copies what has changed since the previous one began, so the passes get shorter."""
+    for _ in range(PASSES - 1):
+        copier.while_serving(HOME)
+        if copier.needed_s < SHORT_PASS_S:
+            break
+
+
+def _copy_while_serving(pair: Pair, copier: copy_pass.Copier) -> None:
     here = pair.here
     thaw(here)
     if not here.exists(f"{HOME}/bin/zmcontrol"):
         raise Failure(f"{HOME} no longer has Zimbra")
     pair.changes.remember(here, run=["umount", STAGING], when=["mountpoint", "-q", STAGING])
-    for _ in range(PASSES):
-        began = time.monotonic()
-        copy_pass.while_serving(pair, HOME)
-        if time.monotonic() - began < SHORT_PASS_S:
-            break
+    copier.while_serving(HOME)  # It compares every file, so its duration says nothing of the last pass.
+    catch_up(copier)
 
 
-def actions(pair: Pair) -> List[Action]:
+def actions(pair: Pair, copier: copy_pass.Copier) -> List[Action]:
     here = pair.here
     mkfs = filesystems.create(here, pair.spec.nodes[0].disk, pair.spec.uuid)
     return [*pair.changes.each_once([Action(here, f"{mkfs.text} (leaving room for DRBD's metadata)", never,
                                             lambda: _format(pair))]),
             Action(here, f"{quote(copy_pass.RSYNC)} {HOME}/ {STAGING}/ (up to {PASSES} times)",
-                   lambda: not is_pending(pair), lambda: _copy_while_serving(pair))]
+                   lambda: not is_pending(pair), lambda: _copy_while_serving(pair, copier))]
 
 
-def commit(pair: Pair) -> None:
+def commit(pair: Pair, copier: copy_pass.Copier) -> None:
     """Zimbra is stopped."""
     here = pair.here
     if is_pending(pair):
         here.run("mv", "--no-target-directory", HOME, FROZEN)
         plain_server.evict_users(here, FROZEN)
-        copy_pass.last(pair, FROZEN)
+        copier.last(FROZEN)
         filesystems.unmount(here, STAGING)
         here.run("mv", "--no-target-directory", FROZEN, HOME + OLD_SUFFIX)
     here.run("mkdir", "-p", HOME)
