@@ -264,7 +264,7 @@ def test_the_survey_and_the_planning_show_their_progress_but_not_over_a_prompt(m
     monkeypatch.setattr(setup, "_show_command", mock.Mock())
     changes = Changes(Console(False), mock.Mock(**{"has.return_value": False}), None)
     pair = Pair(example_pair(), Host("zcsmgr"), Host("zcsmgr"), mock.Mock(), changes, {})
-    setup._plan(pair, argparse.Namespace(installer=""))
+    setup._plan(pair, argparse.Namespace(installer="", yes=False))
     shown = [what for what, _ in itertools.groupby(shown)]
     assert shown[:2] == ["ssh's prompt", "password prompt"] and shown.count("password prompt") == 1
     assert shown[shown.index("survey") + 1] == shown[shown.index("planning") + 1] == "progress"

@@ -98,7 +98,7 @@ def mark(hosts, name):
 
 def test_a_server_whose_ldap_listens_only_at_its_name_is_synced_and_compared_before_the_cutover(hosts):
     serve(hosts)
-    order = [SYNC, "zimbraMtaLmtpHostLookup native", COMPARISON, CUTOVER, PEER_JOINS]
+    order = [SYNC, "zimbraMtaLmtpHostLookup native", COMPARISON, "expected downtime", CUTOVER, PEER_JOINS]
     assert pending(hosts, hosts.adopt, *order) == order
 
 

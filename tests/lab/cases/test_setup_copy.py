@@ -2,12 +2,15 @@
 """An adoption by copy loses nothing and reads no holes, whatever writes meanwhile."""
 
 import json
+import os
 import re
 import sys
+import time
+from typing import Iterator
 
 import pytest
 
-from setup_server import HOME, MAILDROP, Server
+from setup_server import HOME, MAILDROP, STAGING, Server
 
 OLD = f"{HOME}.before-zcsmgr"
 RECORD = "/var/lib/zcsmgr/setup.json"
@@ -259,3 +262,69 @@ def test_a_long_pass_shows_its_expected_end(server: Server) -> None:
     server.shell(f"head -c 60M /dev/urandom >{HOME}/db/large")
     server.put("/run/before-rsync", 'rm /run/before-rsync; set -- --bwlimit=6M "$@"')
     assert re.search(r"copying: [\d.]+ MiB left, about \d+ (s|min)", server.apply("copy"))
+
+
+class Dialogue:
+    """An adoption on a terminal. An answer is late after 3 s, and an estimate may be wrong by as much."""
+
+    def __init__(self, server: Server) -> None:
+        self.keyboard, terminal = os.openpty()
+        self.process = server.begin("ask", terminal)
+        os.close(terminal)
+
+    def read_question(self) -> str:
+        text = ""
+        while not text.endswith("Stop Zimbra now? [y/N] "):
+            character = self.process.stdout.read(1)
+            assert character, text
+            text += character
+        return text
+
+    def type(self, answer: str) -> None:
+        os.write(self.keyboard, f"{answer}\n".encode())
+
+    def finish(self, answer: str) -> str:
+        self.type(answer)
+        assert self.process.wait(timeout=120) in (1, 2)
+        return self.process.stdout.read()
+
+
+@pytest.fixture
+def dialogue(server: Server) -> Iterator[Dialogue]:
+    made = Dialogue(server)
+    yield made
+    os.close(made.keyboard)
+
+
+def test_after_a_no_mail_flows_and_the_copy_is_kept(server: Server, dialogue: Dialogue) -> None:
+    dialogue.type("y")  # too early to count
+    assert re.search(r"Expected downtime: .* about \d+ s for the last pass", dialogue.read_question())
+    assert "NOT_CONFIRMED: not confirmed. Mail is still served. The copy is kept." in dialogue.finish("n")
+    assert server.shell(f"{SEND}; cat /run/sent /run/zmcontrol; ls {STAGING}/bin") == "accepted\nzmcontrol\n"
+    output = server.cut_over("yes")
+    assert "Expected downtime" in output and "Stop Zimbra now?" not in output
+    assert queued(server) == 1
+
+
+def test_a_late_answer_is_followed_by_checks_a_pass_and_a_new_question_if_that_is_slow(
+        server: Server, dialogue: Dialogue) -> None:
+    estimate_s = int(re.search(r"about (\d+) s for", dialogue.read_question())[1])
+    server.shell(SEND)
+    server.put("/run/after-rsync", f"sleep {estimate_s + 5}")
+    time.sleep(4)
+    dialogue.type("y")
+    assert int(re.search(r"about (\d+) s for", dialogue.read_question())[1]) >= estimate_s + 5
+    server.shell("rm /run/after-rsync /run/checked-again; test ! -s /run/zmcontrol")
+    assert server.shell(f"ls {STAGING}/{MAILDROP}")
+    assert "no DRBD here" in dialogue.finish("y")
+    assert_copied(server)
+
+
+def test_a_shell_that_has_entered_the_directory_meanwhile_costs_no_downtime(
+        server: Server, dialogue: Dialogue) -> None:
+    dialogue.read_question()
+    server.background(f"script -c 'cd {HOME}; touch /run/entered; exec tail -f /dev/null' /dev/null")
+    server.wait_for("/run/entered")
+    time.sleep(4)
+    assert f"{HOME} is used by tail" in dialogue.finish("y")
+    assert server.shell("cat /run/zmcontrol") == ""

@@ -69,9 +69,9 @@ class Server:
         run(["truncate", "-s", "200M", str(image)])
         return run(["losetup", "--find", "--show", str(image)]).stdout.strip()
 
-    def _start(self, *words):
+    def _start(self, *words, stdin=subprocess.DEVNULL):
         enter = ["nsenter", "--target", self._init, "--mount", "--uts", "--net", "--pid"]
-        return subprocess.Popen([*enter, *words], env=self.environment, stdin=subprocess.DEVNULL,
+        return subprocess.Popen([*enter, *words], env=self.environment, stdin=stdin,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
     def shell(self, script):
@@ -89,9 +89,10 @@ class Server:
     def wait_for(self, path):
         until(lambda: os.path.exists(f"/proc/{self._init}/root{path}"), f"{path} exists", 60)
 
-    def begin(self, step):
-        """step: copy, cutover, undo; or both, which runs /run/meanwhile between the first two."""
-        return self._start(sys.executable, f"{HERE}/setup_steps.py", self.disk, step)
+    def begin(self, step, stdin=subprocess.DEVNULL):
+        """step: copy, cutover, undo; or both, which runs /run/meanwhile between the first two; or ask
+        and yes, which confirm the downtime there."""
+        return self._start(sys.executable, f"{HERE}/setup_steps.py", self.disk, step, stdin=stdin)
 
     def apply(self, step, code=0):
         process = self.begin(step)

@@ -18,7 +18,7 @@ from base.plan import Plan, Step, never  # noqa: E402
 from base.record import Record  # noqa: E402
 from base.review import Review  # noqa: E402
 from verbs.setup import undo  # noqa: E402
-from verbs.setup.adopt import copy_pass, cutover, mail_copy  # noqa: E402
+from verbs.setup.adopt import adopt, copy_pass, cutover, mail_copy  # noqa: E402
 from verbs.setup.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
 from zimbra import holds  # noqa: E402
 
@@ -45,7 +45,12 @@ def main(disk, step):
     copier = copy_pass.Copier(pair)
     copy, stop = partial(mail_copy.actions, pair, copier), partial(cutover.action, pair, copier)
     meanwhile = pair.changes.command(pair.here, ["sh", "-e", "/run/meanwhile"], never)
+    adopt.FRESH_S = adopt.TOLERATED_S = 3
+    check = pair.changes.command(pair.here, ["touch", "/run/checked-again"], never)
+    ask = partial(adopt.confirm_downtime, pair, copier, [check], is_serving=True)
     actions = {"copy": copy, "cutover": lambda: [stop()], "both": lambda: [*copy(), meanwhile, stop()],
+               "ask": lambda: [*copy(), ask(yes=False), stop()],
+               "yes": lambda: [*copy(), ask(yes=True), stop()],
                "hold": lambda: holds.step(pair.changes, [pair.here]).actions}[step]()
     Plan(pair.changes.console, [Step(step, actions)]).apply()
 

@@ -111,7 +111,7 @@ def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
         raise
     _show_command(pair, options, "The same setup without questions")
     with console.busy("Making the plan"):
-        return Plan(console, [third_machine, *steps.build(pair, users, installer)])
+        return Plan(console, [third_machine, *steps.build(pair, users, installer, options.yes)])
 
 
 def _offer_test(pair: Pair, options: argparse.Namespace, may_ask: bool) -> str:
@@ -137,7 +137,7 @@ def _set_up(pair: Pair, options: argparse.Namespace) -> str:
     summary.show_setup(pair)
     if options.dry_run:
         return DRY_RUN
-    console.confirm("Do you have a current backup, and may Zimbra be stopped? Apply this plan?"
+    console.confirm("Setup asks again before it stops Zimbra. Do you have a current backup? Apply this plan?"
                     if pair.spec.adoption else "Apply this plan?", options.yes)
     began = time.monotonic()
     pair.save_spec()

@@ -91,16 +91,16 @@ def _configure_zimbra(pair: Pair) -> Step:
     return Step(SETTINGS, [] if changes.record.has(daemon.start_mark(pair.peer)) else [start, *settings])
 
 
-def _adopt(pair: Pair) -> List[Step]:
+def _adopt(pair: Pair, yes: bool) -> List[Step]:
     """Before the cutover, a failure of the settings costs no downtime. The cutover's start then makes
     mailboxd read them, and generates the files with which the first failover starts."""
     if cutover.is_still_serving(pair):
         return [Step(SETTINGS, pair.changes.each_once(_zimbra_settings(pair))),
-                *adopt.steps(pair, is_serving=True)]
-    return [*adopt.steps(pair, is_serving=False), _configure_zimbra(pair)]
+                *adopt.steps(pair, is_serving=True, yes=yes)]
+    return [*adopt.steps(pair, is_serving=False, yes=yes), _configure_zimbra(pair)]
 
 
-def _start_first_node(pair: Pair, installer: str) -> List[Step]:
+def _start_first_node(pair: Pair, installer: str, yes: bool) -> List[Step]:
     """From a running Corosync to a service that runs here, and a peer that has its programs."""
     spec, here, changes = pair.spec, pair.here, pair.changes
     start = Step(f"Start zcsmgr on {here.name}",
@@ -111,14 +111,14 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
     standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
     packages = [standby, holds.step(changes, pair.hosts), prepare.step(changes, here, pair.peer)]
     if spec.adoption:
-        return [*packages, *_adopt(pair)]
+        return [*packages, *_adopt(pair, yes)]
     # An installer that has failed in an earlier setup leaves this enabled.
     start.actions.insert(0, zimbra.disable_boot_service(here))
     return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), _configure_zimbra(pair),
             *packages]
 
 
-def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
+def build(pair: Pair, users: Accounts, installer: str, yes: bool) -> List[Step]:
     changes, here, peer = pair.changes, pair.here, pair.peer
     settings: List[Action] = []
     if pair.spec.service == "zimbra":
@@ -126,7 +126,7 @@ def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
             settings += _zimbra_settings(pair)
         settings += zimbra_settings.silence_cron(changes, pair.hosts)
     return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
-            *_start_first_node(pair, installer),
+            *_start_first_node(pair, installer, yes),
             Step(f"Start zcsmgr on {peer.name}", [
                 *daemon.start(changes, peer, is_checked=bool(pair.spec.adoption)),
                 daemon.await_node(here, peer.name),

@@ -150,7 +150,7 @@ def _check_address(pair: Pair) -> None:
                              "Log in at the node's own address")
 
 
-def _check_users(pair: Pair) -> None:
+def check_users(pair: Pair) -> None:
     """What would keep the directory from being unmounted or replaced, and so cause needless downtime."""
     here, own = pair.here, disks.mount_at(pair.here, HOME)
     for mount in disks.mounts(here):
@@ -201,7 +201,7 @@ def check(pair: Pair) -> None:
         _check_health(pair)
     if is_still_serving(pair):
         zimbra_needs.check_dns_cache(pair.review, pair.here)
-    _check_users(pair)
+    check_users(pair)
     _check_data(pair)
     if pair.spec.adoption == IN_PLACE and pair.spec.nodes[0].disk:
         with pair.review.collecting("disk", pair.here):
