@@ -38,6 +38,32 @@ def test_ldap_is_unpacked_for_the_new_zimbra_user(tmp_path: pathlib.Path) -> Non
     assert on_restored_server(tmp_path, script) == "zimbra\naccounts\n"
 
 
+# Notes the calls of chown and zmfixperms.
+NOTED = """
+    mkdir tools; PATH=$PWD/tools:$PATH; install -D -o 555 /dev/null /opt/zimbra/store2/1.msg
+    install <(printf '#!/bin/sh\\necho chown >>calls; exec /bin/chown "$@"\\n') tools/chown
+    install <(printf '#!/bin/sh\\necho zmfixperms $1 >>calls; [ ! -e fail ]\\n') \\
+        /opt/zimbra/libexec/zmfixperms
+"""
+
+
+def test_unchanged_ids_need_no_pass_over_the_mail(tmp_path: pathlib.Path) -> None:
+    script = "cp passwd restored/etc; /bin/chown -R zimbra: $db; ./program restored >&2; cat calls"
+    assert on_restored_server(tmp_path, NOTED + script) == "zmfixperms\n"
+
+
+def test_a_changed_group_alone_needs_the_passes(tmp_path: pathlib.Path) -> None:
+    script = """echo zimbra:x:6997:555 >restored/etc/passwd; /bin/chown -R 6997:555 /opt/zimbra
+        ./program restored >&2; stat -c %G /opt/zimbra/store2/1.msg"""
+    assert on_restored_server(tmp_path, NOTED + script) == "zimbra\n"
+
+
+def test_an_interrupted_change_of_ids_is_completed(tmp_path: pathlib.Path) -> None:
+    script = """touch fail; ./program restored >&2 || rm fail calls; /bin/chown 555 /opt/zimbra/store2/1.msg
+        ./program restored >&2; cat calls; stat -c %U /opt/zimbra/store2/1.msg"""
+    assert on_restored_server(tmp_path, NOTED + script) == "chown\nzmfixperms --extended\nzimbra\n"
+
+
 def test_a_restored_link_does_not_lead_into_a_directory_of_root(tmp_path: pathlib.Path) -> None:
     script = "rmdir $db; ln -s /opt/roots $db; ./program restored >&2 || echo failed; ls /opt/roots"
     assert on_restored_server(tmp_path, script) == "failed\n"
