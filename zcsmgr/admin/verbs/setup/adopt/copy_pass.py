@@ -21,6 +21,7 @@ from typing import Dict, Iterator, List, Set
 
 from base import agent
 from base.console import BUSY_INTERVAL_S, Console
+from base.estimate import Estimate
 from base.host import LONG_S
 from base.outcome import Failure
 from base.units import MIB, format_duration, format_size
@@ -119,13 +120,14 @@ def _rsync_command(source: str, excluded: List[str]) -> Iterator[List[str]]:
 def _showing_progress(console: Console, size: int) -> Iterator[None]:
     """By how the new disk fills up to `size`. rsync knows its total only when it has nearly finished."""
     began, first, ended = time.monotonic(), shutil.disk_usage(STAGING).used, threading.Event()
+    estimate = Estimate()
 
     def show() -> None:
         while not ended.wait(BUSY_INTERVAL_S):
             used, spent_s = shutil.disk_usage(STAGING).used, time.monotonic() - began
             if first < used < size:
-                left = format_duration((size - used) * spent_s / (used - first))
-                console.progress(f"    copying: {format_size(size - used)} left, about {left}")
+                left = size - used
+                console.progress(f"    copying: {format_size(left)} left{estimate.describe(left)}")
             else:
                 console.progress(f"    comparing and copying ({format_duration(spent_s)})")
 
