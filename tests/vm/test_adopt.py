@@ -2,6 +2,7 @@
 """`zcsmgr setup --adopt` in its three ways, while mail arrives."""
 
 import json
+import time
 
 import pytest
 
@@ -131,6 +132,41 @@ def test_a_directory_is_adopted_by_copy_even_if_the_terminal_closes(built):
         built.shell(2, "ip rule add ipproto tcp sport 143 to 172.17.18.191 blackhole")  # as a firewall
         assert "cannot be reached" in built.type("zcsmgr setup braavos --crash-test --yes").finish(2)
         assert built.service(1)["holder"] == "astapor"
+
+
+class Terminal(Session):
+    """Agrees to the plan and to the stop, after a pause. Declines the failover test."""
+    SSH_OPTIONS = ("-tt",)
+    STOP_ANSWER, PAUSE_S = "y", 61  # After a minute, setup repeats its checks.
+
+    def reply(self, output):
+        last = output.rpartition("\n")[2]
+        if not last.endswith("[y/N] "):
+            return super().reply(output)
+        if "Stop Zimbra now?" not in last:
+            return "y" if "plan?" in last else "n"
+        time.sleep(self.PAUSE_S)
+        return self.STOP_ANSWER
+
+
+class DecliningTerminal(Terminal):
+    STOP_ANSWER, PAUSE_S = "n", 0
+
+
+def test_the_stop_waits_for_a_second_consent(built):
+    install(built)
+    command = f"{ADOPT.replace(' --yes', '')} --volume-group vg0 --size 400M"
+    with audited(built), counted(built, "adoption with a late answer", built.MAILS_A_SECOND) as mail:
+        output = DecliningTerminal(built, "172.17.18.191", command).finish(1)
+        assert "for the last pass of the copy" in output and "The copy is kept" in " ".join(output.split())
+        assert built.shell(1, "cat /var/tmp/calls 2>/dev/null || true") == ""
+        mail.flows()
+
+        output = Terminal(built, "172.17.18.191", command).finish()
+        assert "Copying the latest changes" in output.rpartition("Stop Zimbra now?")[2]
+        assert built.shell(1, "cat /var/tmp/calls").split() == ["stop", "start"]
+        assert_files_equal(built, 1, 1)
+        move_to_peer(built)
 
 
 def test_xfs_with_external_metadata_is_adopted_in_spite_of_power_cuts(built):
