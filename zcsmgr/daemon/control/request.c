@@ -61,12 +61,13 @@ static const struct verb {
 	{"drbd-fence-peer", REQUEST_FENCE_PEER, 0, "resource", "peer"},
 };
 
-__attribute__((format(printf, 2, 3))) static int bad(struct request_error *error,
-						     const char *format, ...)
+static const char malformed[] = "BAD_REQUEST";
+
+int request_refuse(struct request_error *error, const char *code, const char *format, ...)
 {
 	va_list arguments;
 
-	error->code = "BAD_REQUEST";
+	error->code = code;
 	va_start(arguments, format);
 	vsnprintf(error->text, sizeof(error->text), format, arguments);
 	va_end(arguments);
@@ -136,13 +137,14 @@ static int read_members(const json_t *json, const struct verb *verb, struct requ
 		bool given = value && !json_is_null(value);
 
 		if (given && !strstr(verb->must, key) && !strstr(verb->may, key))
-			return bad(error, "%s takes no \"%s\"", verb->name, key);
+			return request_refuse(error, malformed, "%s takes no \"%s\"", verb->name,
+					      key);
 		if (!given && strstr(verb->must, key))
-			return bad(error, "%s needs \"%s\"", verb->name, key);
+			return request_refuse(error, malformed, "%s needs \"%s\"", verb->name, key);
 		wanted = given ? take(value, members[i].kind, (char *)request + members[i].place)
 			       : NULL;
 		if (wanted)
-			return bad(error, "\"%s\" must be %s", key, wanted);
+			return request_refuse(error, malformed, "\"%s\" must be %s", key, wanted);
 	}
 	return 0;
 }
@@ -159,7 +161,7 @@ static int refuse_others(json_t *json, struct request_error *error)
 		for (unsigned i = 0; i < MEMBERS; i++)
 			known = known || strcmp(key, members[i].key) == 0;
 		if (!known)
-			return bad(error, "unknown key \"%.64s\"", key);
+			return request_refuse(error, malformed, "unknown key \"%.64s\"", key);
 	}
 	return 0;
 }
@@ -171,14 +173,13 @@ static const struct verb *find_verb(const json_t *json, struct request_error *er
 	const char *name = json_string_value(json_object_get(json, "verb"));
 
 	if (!name) {
-		bad(error, "a request must have a \"verb\"");
+		request_refuse(error, malformed, "a request must have a \"verb\"");
 		return NULL;
 	}
 	for (unsigned i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
 		if (strcmp(name, verbs[i].name) == 0)
 			return &verbs[i];
-	bad(error, "unknown verb \"%.64s\"", name);
-	error->code = "UNKNOWN_VERB";
+	request_refuse(error, "UNKNOWN_VERB", "unknown verb \"%.64s\"", name);
 	return NULL;
 }
 
@@ -187,7 +188,7 @@ static int read_request(json_t *json, struct request *request, struct request_er
 	const struct verb *verb;
 
 	if (!json_is_object(json))
-		return bad(error, "a request must be one JSON object");
+		return request_refuse(error, malformed, "a request must be one JSON object");
 	verb = find_verb(json, error);
 	if (!verb || refuse_others(json, error) != 0)
 		return -1;
@@ -199,7 +200,7 @@ static int read_request(json_t *json, struct request *request, struct request_er
 	if (read_members(json, verb, request, error) != 0)
 		return -1;
 	if (strstr(verb->may, "until") && request->node[0] && !request->until[0])
-		return bad(error, "start takes \"node\" only with \"until\"");
+		return request_refuse(error, malformed, "start takes \"node\" only with \"until\"");
 	if (strstr(verb->may, "seen") && !json_is_string(json_object_get(json, "seen")))
 		request->kind = REQUEST_EXAMINE;
 	return 0;
@@ -213,7 +214,7 @@ int request_parse(const char *line, size_t size, struct request *request,
 
 	memset(request, 0, sizeof(*request));
 	if (!json)
-		return bad(error, "not JSON: %.200s", json_error.text);
+		return request_refuse(error, malformed, "not JSON: %.200s", json_error.text);
 	return read_request(json, request, error);
 }
 

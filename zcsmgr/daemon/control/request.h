@@ -45,6 +45,10 @@ struct request_error {
 	char text[512];
 };
 
+/* Sets the error, and returns -1. */
+__attribute__((format(printf, 3, 4))) int request_refuse(struct request_error *error,
+							 const char *code, const char *format, ...);
+
 /* 0, or -1 with the error set. */
 int request_parse(const char *line, size_t size, struct request *request,
 		  struct request_error *error);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "commands.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -42,18 +41,6 @@ static json_t *get_history(void *data, const char *service, unsigned limit, size
 
 /* ---- commands ------------------------------------------------------------------------------- */
 
-__attribute__((format(printf, 3, 4))) static int refuse(struct request_error *error,
-							const char *code, const char *format, ...)
-{
-	va_list arguments;
-
-	error->code = code;
-	va_start(arguments, format);
-	vsnprintf(error->text, sizeof(error->text), format, arguments);
-	va_end(arguments);
-	return -1;
-}
-
 enum { NAMES_SIZE = CONFIG_RESOURCES * CONFIG_NAME_SIZE };
 
 /* Returns the index of the named resource among the lowest `count`. CORE_NONE: it is not among
@@ -81,12 +68,12 @@ static unsigned find_until(const struct service_config *config, const char *name
 	if (index != CORE_NONE)
 		return (unsigned)index + 1;
 	if (names[0])
-		refuse(error, "UNKNOWN_RESOURCE",
-		       "--until must be one of: %.380s. Omit --until to start all of %s", names,
-		       config->name);
+		request_refuse(error, "UNKNOWN_RESOURCE",
+			       "--until must be one of: %.380s. Omit --until to start all of %s",
+			       names, config->name);
 	else
-		refuse(error, "UNKNOWN_RESOURCE", "%s has only one resource: omit --until",
-		       config->name);
+		request_refuse(error, "UNKNOWN_RESOURCE", "%s has only one resource: omit --until",
+			       config->name);
 	return 0;
 }
 
@@ -99,8 +86,9 @@ static int find_resource(const struct service_config *config, const char *name,
 
 	if (index != CORE_NONE)
 		return index;
-	refuse(error, "UNKNOWN_RESOURCE", "%s has no resource %s. Its resources are: %.300s",
-	       config->name, name, names);
+	request_refuse(error, "UNKNOWN_RESOURCE",
+		       "%s has no resource %s. Its resources are: %.300s", config->name, name,
+		       names);
 	return CORE_NONE;
 }
 
@@ -136,15 +124,15 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	if (request->service[0])
 		command->service = config_find_service(commands->context->config, request->service);
 	if (request->service[0] && command->service == CORE_NONE)
-		return refuse(error, "UNKNOWN_SERVICE",
-			      "unknown service %s. `zcsmgr status` lists the services",
-			      request->service);
+		return request_refuse(error, "UNKNOWN_SERVICE",
+				      "unknown service %s. `zcsmgr status` lists the services",
+				      request->service);
 	if (request->kind >= REQUEST_ACT && !commands->context->core)
-		return refuse(error, "NOT_READY", "%s",
-			      commands->membership->problem[0]
-				      ? commands->membership->problem
-				      : "this node has not connected to Corosync yet. Run: "
-					"systemctl start corosync");
+		return request_refuse(error, "NOT_READY", "%s",
+				      commands->membership->problem[0]
+					      ? commands->membership->problem
+					      : "this node has not connected to Corosync yet. Run: "
+						"systemctl start corosync");
 	if (request->until[0]) {
 		command->until = find_until(&commands->context->config->services[command->service],
 					    request->until, error);
@@ -161,17 +149,18 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	if (request->kind == REQUEST_FENCE_PEER)
 		command->service = find_disk(commands->context->config, request->resource);
 	if (request->kind == REQUEST_FENCE_PEER && command->service == CORE_NONE)
-		return refuse(error, "UNKNOWN_RESOURCE",
-			      "DRBD resource %s is not the first resource of any service",
-			      request->resource);
+		return request_refuse(error, "UNKNOWN_RESOURCE",
+				      "DRBD resource %s is not the first resource of any service",
+				      request->resource);
 	for (unsigned i = 0; request->node[0] && i < commands->context->settings.node_count; i++)
 		if (strcmp(commands->context->settings.nodes[i].name, request->node) == 0)
 			command->nodeid = commands->context->settings.nodes[i].nodeid;
 	if (request->node[0] && command->nodeid == 0)
-		return refuse(error, "UNKNOWN_NODE",
-			      "unknown node %s: not in Corosync's node list. `zcsmgr status` lists "
-			      "the nodes",
-			      request->node);
+		return request_refuse(
+			error, "UNKNOWN_NODE",
+			"unknown node %s: not in Corosync's node list. `zcsmgr status` lists "
+			"the nodes",
+			request->node);
 	return 0;
 }
 
