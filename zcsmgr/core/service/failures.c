@@ -133,8 +133,10 @@ static uint64_t ban_ms(const struct service *service)
 	return (uint64_t)service->config->restart_window_ms << service->failures.ban_doublings;
 }
 
-static void ban(struct core *core, struct service *service)
+void failures_ban(struct core *core, struct service *service)
 {
+	if (service->durable->barred)
+		return;
 	if (service->failures.unbanned_ms == 0 ||
 	    core->now_ms >= service->failures.unbanned_ms + ban_ms(service))
 		service->failures.ban_doublings = 0;
@@ -147,8 +149,7 @@ static void ban(struct core *core, struct service *service)
 
 static void leave(struct core *core, struct service *service)
 {
-	if (!service->durable->barred)
-		ban(core, service);
+	failures_ban(core, service);
 	service->failures.start_retry_ms =
 		core->now_ms + model_pause_ms(service->failures.start_retries++, START_RETRY_MS,
 					      START_RETRY_MAX_MS);

@@ -27,7 +27,9 @@ bool failures_are_pending(const struct service *service);
 /* The service has become active on this node. */
 void failures_started(struct service *service);
 
-/* ---- the end of a ban ---- */
+/* ---- bans ---- */
+/* Bans this node from the service, unless it is banned already. */
+void failures_ban(struct core *core, struct service *service);
 /* Lifts the ban once the service has run well on another node for long enough. */
 void failures_lift_ban(struct core *core, struct service *service);
 /* `zcsmgr cleanup`: forgets failures and lifts the ban. */

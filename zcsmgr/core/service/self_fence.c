@@ -8,6 +8,7 @@
 
 #include "disk.h"
 #include "election.h"
+#include "failures.h"
 #include "intent.h"
 #include "maintenance.h"
 #include "phase.h"
@@ -44,11 +45,7 @@ void self_fence_for_stop(struct core *core, struct service *service, int resourc
 	model_announce(core);
 	update_record(core, REASON_RESET_STOP, service, resource, core->self, 0);
 	/* After the reboot, the node does not get this service again by itself. */
-	if (!service->durable->barred) {
-		service->durable->barred = true;
-		update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
-		storing_begin(core);
-	}
+	failures_ban(core, service);
 }
 
 /* Whether another service is still moving to another node. */
