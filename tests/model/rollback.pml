@@ -44,6 +44,7 @@
  * IDLE_IS_WATCHED: the time until the floor runs only while a node is Primary.
  * NO_STORED_TIMER: a new daemon does not know for how long DRBD has replicated without it.
  * ADVICE_WITHOUT_EVIDENCE: the accuser needs no evidence that it has not gone back itself.
+ * OLD_CONNECTION_COUNTS: a connection that DRBD only remembers from a snapshot is such evidence.
  * GENERATION_SUFFICES: a later generation is such evidence even against a node without a stamp.
  * ADVICE_DESPITE_BITMAP: a replica that may have been written alone is named.
  * ACCUSER_DECIDES: a start does not need the verdict that the advice needs.
@@ -204,6 +205,15 @@ hidden int used;
 #define PEER_IS_BETTER(m) \
 	(WENT_BACK(m) && node[1 - (m)].consistent && FILE(1 - (m)).rollback == NONE && \
 	 (!node[m].consistent || (NO_OWN_WRITES(m) && !LATER(m, 1 - (m)) && HAS_EVIDENCE(1 - (m)))))
+
+/* A node whose DRBD replicates has not gone back, even if the peer's daemon is away. A Primary that
+   returns with its memory shows its old connection for a moment. Core: is_replicating */
+#ifdef OLD_CONNECTION_COUNTS
+#define SEES_CONNECTION(m) (connected || node[m].role == PRIMARY)
+#else
+#define SEES_CONNECTION(m) connected
+#endif
+#define IS_REPLICATING(m) (UP(m) && SEES_CONNECTION(m) && node[0].consistent && node[1].consistent)
 
 /* Core: rollback_is_automatic, is_to_invalidate */
 #ifdef ERASE_AS_ADVISED
@@ -824,6 +834,7 @@ proctype steps(byte n)
 		:: d_step { !UP(n) -> start_daemon() }
 		:: d_step { n == 0 && connected -> connected = false }
 		:: d_step { connected && !node[n].consistent -> end_resync(node[PEER], node[n]) }
+		:: d_step { !continuous[n] && IS_REPLICATING(n) -> continuous[n] = true }
 
 		/* The service. While DRBD is connected, it may also be started by hand. */
 		:: d_step { connected && IDLE(0) && IDLE(1) && node[n].consistent -> promote() }
