@@ -47,7 +47,7 @@ struct stamps {
 	uint64_t own, peer;
 	enum core_rollback rollback;
 	uint64_t floor;	 /* its `stamp_floor` */
-	bool continuous; /* it has neither rebooted nor been paused since it last met its peer */
+	bool continuous; /* it cannot have gone back in time; see stamps.c */
 };
 
 /* What a node reports about one service. */

@@ -23,7 +23,7 @@ struct service_stamp {
 	uint64_t store;		 /* the write that completes its storing; 0: it is stored */
 	uint64_t before;	 /* the stamp that is reported until then */
 	uint64_t invalidated_ms; /* when the replica was invalidated; 0: not by this daemon */
-	uint64_t met_ms;	 /* when daemons and replicas were last in contact; 0: not yet */
+	uint64_t met_ms;	 /* when DRBD was last seen to replicate; 0: not yet */
 	uint64_t heard_ms;	 /* when the peer last reported a higher stamp; 0: not yet */
 	bool logged;		 /* a rollback was logged, and is not repaired yet */
 };

@@ -15,8 +15,8 @@
  * A stamp is also at least the wall time. After a rollback of both nodes, a mere counter would stay
  * below that of the abandoned history, and a snapshot of that history would accuse the good node.
  *
- * A node is "continuous" if its daemon has run without a clock jump since daemons and replicas were
- * last in contact. Such a node cannot have gone back, whatever its stamp is. A node that is not
+ * A node is "continuous" if its daemon has run without a clock jump since it last saw DRBD
+ * replicate. Such a node cannot have gone back, whatever its stamp is. A node that is not
  * continuous also counts as gone back if its stamp is below its peer's floor; see distrust.c.
  * A new state file has the stamp 0, and could hide a rollback of either node. So the floor is at
  * least 1 once the peer has had a stamp.
@@ -180,6 +180,21 @@ static bool is_in_contact(const struct core *core, const struct service *service
 	       model_reached(core->nodes[peer].daemon.acknowledged, service->jump.sequence);
 }
 
+/* A node that has gone back is held, so a connection clears this node even without the peer's
+   daemon. But a node that returns with its memory shows its old connection until DRBD has had the
+   time to notice the loss. */
+static bool is_replicating(const struct core *core, const struct service *service, int peer)
+{
+	uint64_t resumed_ms = MAX(service->jump.at_ms, core->stall.ended_ms);
+
+	if (is_in_contact(core, service, peer))
+		return service->replica.storage.link == STORAGE_CONNECTED &&
+		       service->reported.by[peer].storage.link == STORAGE_CONNECTED;
+	return disk_is_in_sync(service) && view_heard(core, core->self) &&
+	       !stamps_any_went_back(core, service) &&
+	       core->now_ms >= MAX(resumed_ms, service->replica.connected_ms) + DISK_NOTICE_MS;
+}
+
 /* The peer must have confirmed the present stamp, since no clock may show a rollback. A stamp must
    not pass a floor before it is known whether that applies. */
 static bool may_rise(const struct core *core, const struct service *service, int peer)
@@ -231,9 +246,7 @@ void stamps_advance(struct core *core, struct service *service)
 	if (service->durable->rollback == ROLLBACK_RESYNC && disk_is_in_sync(service) &&
 	    !stamps_replica_is_empty(service))
 		set_rollback(core, service, ROLLBACK_NONE);
-	if (peer != CORE_NONE && is_in_contact(core, service, peer) &&
-	    service->replica.storage.link == STORAGE_CONNECTED &&
-	    service->reported.by[peer].storage.link == STORAGE_CONNECTED)
+	if (peer != CORE_NONE && is_replicating(core, service, peer))
 		service->stamp.met_ms = core->now_ms;
 	if (!finish_storing(core, service) || peer == CORE_NONE ||
 	    period == service->stamp.period || !may_rise(core, service, peer))
