@@ -28,10 +28,10 @@ resource optzimbra {
 		# the peer's replica is certain to be out of use. (DRBD 9 has this in net.)
 		fencing resource-and-stonith;
 		# Resync speed. DRBD's defaults allow 250 KiB/s under load, and ramp up slowly.
-		# c-min-rate is what a resync may use while the service is writing, c-max-rate what
-		# the replication link can spare.
+		# c-min-rate is what a resync may use while the service is writing, c-max-rate the
+		# limit while it is idle. Lower that if other traffic needs the replication link.
 		c-min-rate 20M;
-		c-max-rate 125M;
+		c-max-rate 200M;
 		c-fill-target 4M;
 		# Scattered writes stay fast within 25 GiB. As much is resynced after a crash.
 		al-extents 6433;

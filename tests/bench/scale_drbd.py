@@ -18,7 +18,8 @@ from machines import MEMORY_MB, LabError
 sys.path.append(os.path.join(SOURCE, "zcsmgr/admin"))
 from snapshot.volume import CHUNK  # noqa: E402
 
-LINKS_MBIT = (100, 1000)
+VOLUMES_GIB = (200, 2000)
+LINKS_MBIT = (100, 1000)  # for the resync of each volume
 PAYLOAD = 1448 / 1514  # of an Ethernet frame with TCP
 TIMEOUT = "15"  # DRBD's, as in conf/
 SETTLE_S, MEASURE_S = 8, 10
@@ -82,11 +83,11 @@ def _delivery_row(lab: LargeDisk, gib: int, mbit: int) -> Row:
 
 
 def resync(lab: LargeDisk, gib: int) -> Iterator[Row]:
-    for mbit in LINKS_MBIT:
-        lab.limit_link(mbit)
-        yield _rate_row(lab, "resync", gib, mbit)
-        yield _rate_row(lab, "verify", gib, mbit)
-        yield _delivery_row(lab, gib, mbit)
+    mbit = LINKS_MBIT[VOLUMES_GIB.index(gib)]
+    lab.limit_link(mbit)
+    yield _rate_row(lab, "resync", gib, mbit)
+    yield _rate_row(lab, "verify", gib, mbit)
+    yield _delivery_row(lab, gib, mbit)
 
 
 def slow_standby(lab: LargeDisk) -> Iterator[Row]:

@@ -70,10 +70,10 @@ def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
 
 
 @pytest.mark.parametrize("mbit, kind, timeout, values", [
-    (10, "lan", 15, "- - 1M 2M 1M -"), (100, "lan", 15, "- - 2M 13M 1M -"),
-    (0, "lan", 15, "8000 - 20M 125M 4M 6433"), (2500, "lan", 15, "20000 8 40M 313M 8M 6433"),
-    (10000, "lan", 15, "80000 27 40M 1250M 8M 6433"), (400000, "lan", 15, "80000 27 40M 1250M 8M 6433"),
-    (10000, "lan", 60, "80000 - 40M 1250M 8M 6433"), (10000, "wan", 15, "8000 - 20M 125M 4M -")])
+    (10, "lan", 15, "- - 1M 3M 1M -"), (100, "lan", 15, "- - 2M 20M 1M -"),
+    (0, "lan", 15, "8000 - 20M 200M 4M 6433"), (2500, "lan", 15, "20000 8 40M 500M 8M 6433"),
+    (10000, "lan", 15, "80000 27 40M 2000M 8M 6433"), (400000, "lan", 15, "80000 27 40M 2000M 8M 6433"),
+    (10000, "lan", 60, "80000 - 40M 2000M 8M 6433"), (10000, "wan", 15, "8000 - 20M 200M 4M -")])
 def test_drbds_rates_and_buffers_follow_the_link(mbit, kind, timeout, values):
     advised = tuning(mbit, kind, timeout)
     names = ("max-buffers", "ko-count", "c-min-rate", "c-max-rate", "c-fill-target", "al-extents")
@@ -83,7 +83,7 @@ def test_drbds_rates_and_buffers_follow_the_link(mbit, kind, timeout, values):
 
 def test_a_setup_that_an_older_version_has_begun_keeps_its_rates():
     stored = example_pair(drbd_tuning=tuning(1000)).to_json()
-    assert "c-max-rate 125M;" in files.drbd_resource(Spec.from_json(stored))
+    assert "c-max-rate 200M;" in files.drbd_resource(Spec.from_json(stored))
     del stored["drbd_tuning"]
     assert "c-max-rate 100M;" in files.drbd_resource(Spec.from_json(stored))
 

@@ -39,7 +39,7 @@ static void test_values_count_in_any_unit(void **state)
 		       " c-fill-target 8192s;\n al-extents 6433;\n",
 		       "");
 	assert_lacking(1000,
-		       " max-buffers 7k;\n c-min-rate 20479k;\n c-max-rate 124m;\n"
+		       " max-buffers 7k;\n c-min-rate 20479k;\n c-max-rate 199m;\n"
 		       " c-fill-target 8191;\n al-extents 6007;\n",
 		       "max-buffers c-min-rate c-max-rate c-fill-target al-extents");
 }

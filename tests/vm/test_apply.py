@@ -56,7 +56,7 @@ def _judge(built, request):
 
 def test_an_option_that_the_kernel_refuses_is_undone(built):
     before, original = in_force(built), text(built, 1, DRBD)
-    edit(built, 1, DRBD, "c-max-rate 125M", "c-max-rate 90M")
+    edit(built, 1, DRBD, "c-max-rate 200M", "c-max-rate 90M")
     edit(built, 1, DRBD, "verify-alg sha256", "shared-secret s3cret; verify-alg sha265")
     answer = apply(built, "CHANGE_UNDONE")
     assert "drbdadm adjust" in answer["text"] and "s3cret" not in json.dumps(answer)
@@ -72,7 +72,7 @@ def test_an_option_that_the_kernel_corrects_is_named_and_blocks_nothing(built, j
     apply(built)
     assert "window = 700" in text(built, 2, IN_FORCE)
 
-    edit(built, 1, DRBD, "c-max-rate 125M", "c-max-rate 90M")
+    edit(built, 1, DRBD, "c-max-rate 200M", "c-max-rate 90M")
     apply(built)
     assert all("92160k" in shown for shown in in_force(built))
 

@@ -170,8 +170,8 @@ def test_write_makes_only_the_files_and_drbd_9_gets_a_spare_slot(hosts):
     assert hosts.state() == before
 
 
-@pytest.mark.parametrize("speeds, rate", [((10000, 10000), "1250M"), ((10000, 100), "13M"),
-                                          ((-1, 2500), "313M"), ((-1, -1), "125M")])
+@pytest.mark.parametrize("speeds, rate", [((10000, 10000), "2000M"), ((10000, 100), "20M"),
+                                          ((-1, 2500), "500M"), ((-1, -1), "200M")])
 def test_drbd_is_tuned_for_the_slower_end_of_its_link(hosts, speeds, rate):
     for machine, speed in zip(hosts.both, speeds):
         machine.shell("mount -t tmpfs none /sys/class/net; cd /sys/class/net; mkdir eth0 eth1\n"

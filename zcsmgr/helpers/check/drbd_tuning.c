@@ -56,7 +56,9 @@ struct drbd_tuning drbd_tuning_advised(unsigned link_mbit, bool is_wan, unsigned
 	   of link and disk. The disk's speed is unknown, and deliveries almost stop if the disk is
 	   slower than this rate. So the rate is lower, and capped. */
 	add_size(&tuning, "c-min-rate", within(mib_s / 6, 1, MOST_MIN_RATE_MIB_S), 0);
-	add_size(&tuning, "c-max-rate", mib_s, 100);
+	/* Above the link's rate: DRBD finds that by itself, and stays well below its limit if its
+	   timer is late, as in a busy virtual machine. */
+	add_size(&tuning, "c-max-rate", mib_s * 8 / 5, 100);
 	/* How much is requested ahead. With too little, the disks idle; with too much, the
 	   service's writes wait behind it. */
 	add_size(&tuning, "c-fill-target", within(mib_s / 30, 1, MOST_FILL_TARGET_MIB), 0);

@@ -46,8 +46,8 @@ def tuning_notes(driver: Driver, speed: int) -> list[str]:
 
 @pytest.mark.parametrize("speed, link, lines", [
     (10000, "its link of 10000", ["max-buffers 80000;", "ko-count 27;", "c-min-rate 40M;",
-                                  "c-max-rate 1250M;", "c-fill-target 8M;", "al-extents 6433;"]),
-    (-1, "an assumed link of 1000", ["max-buffers 8000;", "c-max-rate 125M;", "c-fill-target 4M;",
+                                  "c-max-rate 2000M;", "c-fill-target 8M;", "al-extents 6433;"]),
+    (-1, "an assumed link of 1000", ["max-buffers 8000;", "c-max-rate 200M;", "c-fill-target 4M;",
                                      "al-extents 6433;"])])
 def test_the_options_of_0_5_get_a_note_until_its_lines_are_set(
         pair: Pair, speed: int, link: str, lines: list[str]) -> None:
