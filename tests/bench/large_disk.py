@@ -52,10 +52,10 @@ class LargeDisk(Stage):
             self._switch("tc", "qdisc", "replace", "dev", f"disk{node}", "root", "tbf", "rate", f"{mbit}mbit",
                          "burst", f"{max(mbit // 2, 80)}k", "latency", "20ms")
 
-    def limit_disk(self, node: int, mib_s: int) -> None:
+    def limit_disk(self, node: int, mib_s: int = 0, iops: int = 0) -> None:
         """For reads and writes together; 0: no limit."""
         self._monitor(node, "block_set_io_throttle", device="large", bps=mib_s << 20, bps_rd=0, bps_wr=0,
-                      iops=0, iops_rd=0, iops_wr=0)
+                      iops=iops, iops_rd=0, iops_wr=0)
 
     # ---- the resource ---------------------------------------------------------------------
 

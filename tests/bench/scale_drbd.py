@@ -26,6 +26,7 @@ SETTLE_S, MEASURE_S = 8, 10
 LOADED_S = 30  # DRBD throttles in cycles of several seconds
 ROUNDS = 3
 CHECKPOINT_PAGES, PAGES_PER_MIB, SEQUENTIAL_MIB = 1500, 256, 300
+SCATTERED_IOPS = 20  # so few that the disk is the limit, and not the emulated processor
 SLOW_STANDBY_MIB_S, BURST_MIB = 10, 400
 BEGIN = {"resync": f"drbdadm invalidate-remote {RESOURCE}", "verify": f"drbdadm verify {RESOURCE}"}
 
@@ -97,7 +98,7 @@ def slow_standby(lab: LargeDisk) -> Iterator[Row]:
         with lab.resource(20, of_setup(mbit)):
             lab.limit_disk(2, SLOW_STANDBY_MIB_S)
             lab.load("sequential", mib=BURST_MIB)
-            lab.limit_disk(2, 0)
+            lab.limit_disk(2)
             yield Row(f"a burst to a standby that writes {SLOW_STANDBY_MIB_S} MiB/s, with the options for "
                       f"{mbit} Mbit/s: disconnections", None, lab.disconnections(), None, AT_MOST, 0)
 
@@ -108,8 +109,10 @@ def slow_standby(lab: LargeDisk) -> Iterator[Row]:
 def _scattered_per_s(lab: LargeDisk, gib: int, options: Options, metadata: str = "") -> float:
     with lab.resource(gib + 1, options, metadata):
         lab.load("extents", mib=gib * 1024)
-        return statistics.median(lab.load("scattered", mib=gib * 1024, seconds=MEASURE_S / 2)
-                                 for _ in range(ROUNDS))
+        lab.limit_disk(1, iops=SCATTERED_IOPS)
+        per_s = lab.load("scattered", mib=gib * 1024, seconds=MEASURE_S * 2)
+        lab.limit_disk(1)
+    return per_s
 
 
 def database(lab: LargeDisk, volume_gib: int) -> Iterator[Row]:
@@ -155,12 +158,15 @@ def backup(lab: LargeDisk, gib: int) -> Iterator[Row]:
     mbit = max(LINKS_MBIT)
     lab.limit_link(mbit)
     with lab.resource(gib, of_setup(mbit)):
-        before, now = (_amplification(lab, chunk, gib * 1024 // 10) for chunk in (RELEASED_CHUNK, CHUNK))
-        yield Row(f"backup of {gib} GiB: the standby's I/O for each byte of a checkpoint", before, now, None,
-                  AT_MOST, 40, f"{lab.disconnections()} disconnections")
         before, now = _medians(lambda: _sequential_mib_s(lab, RELEASED_CHUNK),
                                lambda: _sequential_mib_s(lab, CHUNK))
         yield Row(f"backup of {gib} GiB: sequential writes, MiB/s", before, now, before, AT_LEAST, 1)
+        now = _amplification(lab, CHUNK, gib * 1024 // 10)
+        if lab.disconnections():
+            raise LabError("DRBD has disconnected during a backup")
+        before = _amplification(lab, RELEASED_CHUNK, gib * 1024 // 10)
+        yield Row(f"backup of {gib} GiB: the standby's I/O for each byte of a checkpoint", before, now, None,
+                  AT_MOST, 40, "with 0.5.0's chunks, DRBD has disconnected" * bool(lab.disconnections()))
 
 
 # ---- a planned move ---------------------------------------------------------------------------
