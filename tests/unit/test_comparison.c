@@ -42,6 +42,12 @@ static void hear(uint32_t nodeid, const char *message)
 	corosync_tell(nodeid, bytes, strlen(bytes));
 }
 
+static bool has_trouble(void *data)
+{
+	(void)data;
+	return json_array_size(daemon_->comparison.troubles) > 0;
+}
+
 static void begin_to_compare(void)
 {
 	begin();
@@ -203,7 +209,7 @@ static void a_round_that_ends_during_an_evaluation_is_evaluated_next(void **stat
 	}
 	assert_true(daemon_->comparison.is_complete);
 	json_decref(next_line());
-	pass(100);
+	assert_true(loop_until(daemon_->context.loop, has_trouble, NULL, WAIT_MS));
 	assert_true(attention_has("the nodes differ in ids of user zimbra"));
 }
 
@@ -397,6 +403,12 @@ static uint64_t next_in_minutes(void)
 	return (daemon_->comparison.next_ms - loop_now_ms() + 30 * 1000) / (60 * 1000);
 }
 
+static bool is_next_in_a_day(void *data)
+{
+	(void)data;
+	return daemon_->comparison.next.handle != 0 && next_in_minutes() == 24 * 60;
+}
+
 static void it_looks_after_a_join_and_then_once_a_day(void **state)
 {
 	(void)state;
@@ -407,8 +419,7 @@ static void it_looks_after_a_join_and_then_once_a_day(void **state)
 	hear(2, "{\"ask\":\"host\"}");
 	assert_true(looks(NULL));
 	end_look(own_host, OUTCOME_OK, "");
-	pass(100);
-	assert_int_equal(next_in_minutes(), 24 * 60);
+	assert_true(loop_until(daemon_->context.loop, is_next_in_a_day, NULL, WAIT_MS));
 	comparison_joined(&daemon_->comparison);
 	assert_int_equal(next_in_minutes(), 5);
 }
