@@ -259,8 +259,9 @@ def test_a_change_is_copied_after_the_clock_was_set_back(server: Server) -> None
 
 
 def test_a_long_pass_shows_its_expected_end(server: Server) -> None:
+    """A log gets a line every 30 s, and the first comes too early for an estimate."""
     server.shell(f"head -c 90M /dev/urandom >{HOME}/db/large")
-    server.put("/run/before-rsync", 'rm /run/before-rsync; set -- --bwlimit=4M "$@"')
+    server.put("/run/before-rsync", 'rm /run/before-rsync; set -- --bwlimit=1800K "$@"')
     assert re.search(r"copying: [\d.]+ MiB left, ends in about \d+ (s|min)", server.apply("copy"))
 
 
