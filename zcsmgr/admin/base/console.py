@@ -10,7 +10,7 @@ import textwrap
 import threading
 import time
 from contextlib import contextmanager, suppress
-from typing import Any, Dict, Iterator, NoReturn
+from typing import Any, Callable, ContextManager, Dict, Iterator, NoReturn
 
 from base.outcome import Refusal, UsageError
 from base.units import format_duration
@@ -114,14 +114,18 @@ class Console:
             self._next_progress = time.monotonic() + progress_pause_s(time.monotonic() - self._began)
             self.line(text)
 
-    @contextmanager
-    def busy(self, text: str) -> Iterator[None]:
+    def busy(self, text: str) -> ContextManager[None]:
         """Shows the elapsed time of a command that prints nothing until it ends."""
+        return self.showing(lambda elapsed_s: f"{text} ({format_duration(elapsed_s)})")
+
+    @contextmanager
+    def showing(self, describe: Callable[[float], str]) -> Iterator[None]:
+        """Shows progress while the block runs. A thread calls describe() with the elapsed seconds."""
         began, ended = time.monotonic(), threading.Event()
 
         def count() -> None:
             while not ended.wait(BUSY_INTERVAL_S):
-                self.progress(f"{text} ({format_duration(time.monotonic() - began)})")
+                self.progress(describe(time.monotonic() - began))
 
         thread = threading.Thread(target=count, daemon=True)
         thread.start()

@@ -13,14 +13,13 @@ unchanged. The list also has the blobs in those that are hard links to a file th
 import os
 import re
 import shutil
-import threading
 import time
 from contextlib import contextmanager, suppress
 from tempfile import NamedTemporaryFile
-from typing import Dict, Iterator, List, Set
+from typing import ContextManager, Dict, Iterator, List, Set
 
 from base import agent
-from base.console import BUSY_INTERVAL_S, Console
+from base.console import Console
 from base.estimate import Estimate
 from base.host import LONG_S
 from base.outcome import Failure
@@ -116,28 +115,16 @@ def _rsync_command(source: str, excluded: List[str]) -> Iterator[List[str]]:
         yield [*RSYNC, "--from0", f"--exclude-from={file.name}", f"{source}/", f"{STAGING}/"]
 
 
-@contextmanager
-def _showing_progress(console: Console, size: int) -> Iterator[None]:
+def _showing_progress(console: Console, size: int) -> ContextManager[None]:
     """By how the new disk fills up to `size`. rsync knows its total only when it has nearly finished."""
-    began, first, ended = time.monotonic(), shutil.disk_usage(STAGING).used, threading.Event()
-    estimate = Estimate()
+    first, estimate = shutil.disk_usage(STAGING).used, Estimate()
 
-    def show() -> None:
-        while not ended.wait(BUSY_INTERVAL_S):
-            used, spent_s = shutil.disk_usage(STAGING).used, time.monotonic() - began
-            if first < used < size:
-                left = size - used
-                console.progress(f"    copying: {format_size(left)} left{estimate.describe(left)}")
-            else:
-                console.progress(f"    comparing and copying ({format_duration(spent_s)})")
-
-    thread = threading.Thread(target=show, daemon=True)
-    thread.start()
-    try:
-        yield
-    finally:
-        ended.set()
-        thread.join()
+    def describe(elapsed_s: float) -> str:
+        used = shutil.disk_usage(STAGING).used
+        if first < used < size:
+            return f"    copying: {format_size(size - used)} left{estimate.describe(size - used)}"
+        return f"    comparing and copying ({format_duration(elapsed_s)})"
+    return console.showing(describe)
 
 
 class Copier:
