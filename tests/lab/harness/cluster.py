@@ -405,6 +405,10 @@ class Cluster(Watched, Faults):
     def client_command(self, *arguments):
         return ["nsenter", f"--net=/proc/{self.holder('client')}/ns/net"] + list(arguments)
 
+    def address_for(self, port):
+        """Where clients find that port."""
+        return VIP
+
     def holder(self, name):
         return int(read(self.path(name + ".pid"), "0") or 0)
 
@@ -419,10 +423,10 @@ class Cluster(Watched, Faults):
         until(f"the network of the {name}",
               lambda: os.readlink(f"/proc/{process.pid}/ns/net") != ours)
 
-    def add_machine(self, name, bridge, address):
+    def add_machine(self, name, bridge, address, mac=None):
         """One that is no node: a network namespace, at the switch's port BRIDGE-NAME."""
         self._hold_network(name)
-        self._plug_in(bridge, f"{bridge}-{name}", self.holder(name), "eth0", address)
+        self._plug_in(bridge, f"{bridge}-{name}", self.holder(name), "eth0", address, mac)
 
     def _plug_in(self, bridge, port, pid, interface, address, mac=None):
         self._switch("ip", "link", "del", port, check=False)
@@ -669,12 +673,12 @@ class Cluster(Watched, Faults):
             for node in self.nodes:
                 self.boot(node)
 
-    def _start_outside(self, name, arguments):
+    def _start_outside(self, name, arguments, cgroup="outside"):
         """Starts what does not end, or stand still, with a node."""
         with open(self.path(name + ".log"), "a", encoding="utf-8") as log:
             return subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                                     start_new_session=True,
-                                    preexec_fn=self.enter_cgroup("outside"))
+                                    preexec_fn=self.enter_cgroup(cgroup))
 
     def start_qnetd(self):
         """The quorum device's server, on a machine of its own."""

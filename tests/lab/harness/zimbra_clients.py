@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Zimbra's users. They connect to the VIP from the network of the lab's client."""
+"""Zimbra's users. They connect from the network of the lab's client."""
 
 import base64
 import concurrent.futures
@@ -36,7 +36,7 @@ def connect(lab: ZimbraCluster, port: int, seconds: float) -> socket.socket:
         connection = thread.submit(create).result()
     try:
         connection.settimeout(CONNECT_S)
-        connection.connect((VIP, port))
+        connection.connect((lab.address_for(port), port))
     except OSError:
         connection.close()
         raise
@@ -134,7 +134,7 @@ def web(lab: ZimbraCluster, seconds: float = 60) -> int:
 
 def queued(lab: ZimbraCluster, node: int) -> list[str]:
     """For each mail that Postfix has, the name of its queue."""
-    listing = lab.exec(node, "/opt/zimbra/common/sbin/postqueue", "-j").stdout
+    listing = lab.postqueue(node, "-j")
     return [json.loads(line)["queue_name"] for line in listing.splitlines()]
 
 

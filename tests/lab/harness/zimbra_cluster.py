@@ -208,6 +208,9 @@ class ZimbraCluster(Cluster):
 
     # ---- observations ---------------------------------------------------------------------
 
+    def postqueue(self, node: int, option: str) -> str:
+        return self.exec(node, "/opt/zimbra/common/sbin/postqueue", option).stdout
+
     def events(self, node: int, kind: Optional[str] = None, name: Optional[str] = None) -> list[Event]:
         lines = read(self.node_path(node, "knobs", "events"), "").split("\n")[:-1]
         events = [Event(float(time), *rest) for time, *rest in (line.split(" ", 3) for line in lines)]

@@ -22,6 +22,7 @@ DEFAULTS = {
     "zimbra_configrewrite_timeout": "120",
     "zimbra_require_interprocess_security": "1",
     "ldap_root_password": "zimbra",
+    "ldap_cache_server_maxage": "15",  # minutes; unlike Zimbra, the stand-in also takes a fraction
     "ldap_common_require_tls": "0",
     "ldap_starttls_supported": "0",
     "ldap_db_envflags": "writemap nometasync",

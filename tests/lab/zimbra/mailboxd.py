@@ -5,15 +5,42 @@ import os
 import signal
 import socket
 import ssl
+import sys
+import time
+from collections.abc import Callable
 from typing import Optional
 from urllib.parse import unquote
 
 import description
+import directory
 import imap
 import store
-from standin import ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
+from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
 
 LMTP, IMAP, HTTPS, AUTH = (description.listener(name)[1] for name in ("LMTP", "IMAP", "HTTPS", "AUTH"))
+SERVER_CACHE_S = 60 * float(store.CONFIG["ldap_cache_server_maxage"])
+
+
+class ServerEntry:
+    """The cache of this server's entry in LDAP. A failed read is not cached."""
+
+    def __init__(self) -> None:
+        self.read_at: Optional[float] = None
+
+    def read(self) -> bool:
+        if self.read_at is None or time.monotonic() - self.read_at >= SERVER_CACHE_S:
+            if not directory.server_entry():
+                return False
+            self.read_at = time.monotonic()
+        return True
+
+    def before(self, talk: Callable[[Stream], None]) -> Callable[[Stream], None]:
+        """A greeting reads the entry for the server's name, and again for its version. Both have defaults."""
+        def greet(stream: Stream) -> None:
+            self.read()
+            self.read()
+            talk(stream)
+        return greet
 
 
 def read_data(stream: Stream) -> Optional[bytes]:
@@ -61,7 +88,8 @@ def http(stream: Stream) -> None:
     headers = read_headers(stream)
     account = store.authenticate(*(unquote(headers.get(name, "")) for name in ("Auth-User", "Auth-Pass")))
     send(stream, f"HTTP/1.0 200 OK\r\nAuth-Status: {'OK' if account else 'LOGIN failed'}\r\n"
-         f"Auth-Server: 127.0.0.1\r\nAuth-Port: {IMAP}\r\nContent-Length: 0\r\n\r\n".encode())
+         f"Auth-Server: {socket.gethostbyname(HOST)}\r\nAuth-Port: {IMAP}\r\n"
+         "Content-Length: 0\r\n\r\n".encode())
 
 
 def bind(*ports: int) -> dict[int, socket.socket]:
@@ -86,17 +114,19 @@ def main() -> None:
     signal.signal(signal.SIGTERM, end)
     record("jvm", "mailboxd")
     record("launch", "mailboxd")
+    entry = ServerEntry()
+    if not entry.read():
+        sys.exit("mailboxd: LDAP does not answer")
     # Zimbra 10.1.3 opened 7025 after 17 s, 8080 and 7071 after 21 s, and 7073 after 48 s.
     burn("mailboxd", 0, 17 / 48)
     listeners = bind(LMTP, IMAP)
     burn("mailboxd", 0, 21 / 48)
     listeners |= bind(8080, HTTPS, 7071)  # zmmailboxdctl waits only for 8080
-    wait_for(*description.listener("LDAP"))
     wait_for(*description.listener("MYSQL"))
     burn("mailboxd", 0, 0.9)
     obey_knobs("mailboxd")
-    serve(listeners.pop(LMTP), lmtp)
-    serve(listeners.pop(IMAP), imap.talk)
+    serve(listeners.pop(LMTP), entry.before(lmtp))
+    serve(listeners.pop(IMAP), entry.before(imap.talk))
 
     burn("mailboxd", 0)
     obey_knobs("mailboxd-tls")

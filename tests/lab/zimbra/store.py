@@ -17,10 +17,11 @@ from typing import NamedTuple, Optional
 
 import pymysql
 
+import directory
 import localconfig
-from standin import HOST, ROOT
+from standin import ROOT
 
-Failure = (OSError, pymysql.Error, subprocess.CalledProcessError)
+Failure = (OSError, pymysql.Error, subprocess.SubprocessError)
 CONFIG = localconfig.read()
 writing = threading.Lock()
 
@@ -43,8 +44,7 @@ accounts: dict[str, Account] = {}
 def find_account(name: str) -> Optional[Account]:
     address = (name if "@" in name else f"{name}@got.com").lower()
     if address not in accounts and re.fullmatch(r"[\w.@-]+", address):
-        entry = subprocess.run(["ldapsearch", "-xLLL", "-o", "ldif-wrap=no", "-H", f"ldap://{HOST}", "-b", "",
-                                f"(mail={address})"], capture_output=True, text=True, check=True).stdout
+        entry = directory.search("", f"(mail={address})")
         if values := dict(re.findall(r"(\w+)::? (.*)", entry)):
             accounts[address] = Account(values["zimbraId"], base64.b64decode(values["userPassword"]).decode())
     return accounts.get(address)

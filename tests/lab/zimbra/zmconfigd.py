@@ -12,6 +12,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import directory
 import localconfig
 from description import listener
 from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, profile, record, send, serve, used_ms
@@ -23,13 +24,14 @@ PROGRAMS = {"amavis": "zmamavisdctl", "antivirus": "zmclamdctl", "opendkim": "zm
 
 
 def read_ldap() -> Values:
-    search = ["ldapsearch", "-xLLL", "-H", f"ldap://{HOST}", "-b", f"cn={HOST},cn=servers,cn=zimbra"]
-    while not (entry := subprocess.run(search, capture_output=True, text=True).stdout):
+    while not (entry := directory.server_entry()):
         record("pass", "postponed")
         pause(60)
     values = dict(re.findall(r"(\w+): (.*)", entry))
-    has_policy = "zimbraServiceEnabled: cbpolicyd" in entry
+    services = re.findall(r"zimbraServiceEnabled: (.*)", entry)
+    has_policy = "cbpolicyd" in services
     return {**localconfig.read(), **values, "address": socket.gethostbyname(HOST),
+            "services": " ".join(services),
             "policy": "check_policy_service inet:127.0.0.1:10031" if has_policy else "",
             "milter": "inet:127.0.0.1:7026" if values["zimbraMilterServerEnabled"] == "TRUE" else ""}
 
@@ -92,6 +94,8 @@ def set_ldap_flags(values: Values) -> None:
 
 
 def rewrite(names: list[str], values: Values) -> None:
+    enabled = values["services"].split()
+    names = [name for name in names if ("mta" if name == "sasl" else name) in enabled]
     record("pass", "begin")
     for name, rules in read_sections().items():
         if name in names:
@@ -123,7 +127,7 @@ def watch(values: Values) -> None:
         for name, rules in read_sections().items():
             if render(rules, old) != render(rules, values):
                 rewrite([name], values)
-                if name in PROGRAMS:
+                if name in PROGRAMS and "mta" in values["services"].split():
                     control(PROGRAMS[name], "reload")
         if old["ldap_db_envflags"] != values["ldap_db_envflags"]:
             rewrite(["ldap"], values)
