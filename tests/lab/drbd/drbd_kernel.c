@@ -23,9 +23,9 @@
  * It does not model more than one peer, quorum, or auto-promote.
  *
  * Does not model: other handlers, several volumes, stacking, two primaries, after-split-brain
- * policies, online verify, resize, `--force` but of a promotion without peer, stable storage (a
- * power cut here kills processes, not the host's page cache), two sockets, congestion, the speed of
- * anything. A Secondary's device exists and is empty where the module would refuse to open it.
+ * policies, online verify, resize, `--force` but of a promotion, stable storage (a power cut here
+ * kills processes, not the host's page cache), two sockets, congestion, the speed of anything.
+ * A Secondary's device exists and is empty where the module would refuse to open it.
  * Other handlers than fence-peer are told to events2 as if they had been called. What it does not
  * know it refuses, with exit code 20 and a message that begins with "stand-in:".
  *

@@ -475,10 +475,19 @@ static int on_all(const char *verb, const char *option)
 	return worst;
 }
 
+/* RESOURCE, or its only volume RESOURCE/0. */
+static bool is_named(const struct standin_config *config, const char *name)
+{
+	size_t length = strlen(config->name);
+
+	return strncmp(config->name, name, length) == 0 &&
+	       (!name[length] || strcmp(name + length, "/0") == 0);
+}
+
 static int on_resource(const char *verb, const char *name, const char *option)
 {
 	for (int i = 0; i < config_count; i++)
-		if (configs[i].self >= 0 && strcmp(configs[i].name, name) == 0)
+		if (configs[i].self >= 0 && is_named(&configs[i], name))
 			return run(&configs[i], verb, option);
 	fprintf(stderr, "'%s' not defined in your config (for this host).\n", name);
 	return 1;

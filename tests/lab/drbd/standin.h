@@ -271,6 +271,8 @@ void uuid_clear_bitmap(struct resource *resource);
 void state_detach(struct resource *resource); /* Failed, then Diskless */
 
 bool state_suspended(const struct state *state);
+/* Connected, and both replicas are Inconsistent, as new ones are. */
+bool state_lacks_data(const struct state *state);
 /* Without it, 9 refuses a promotion and fails every access. */
 bool state_quorate(const struct resource *resource);
 

@@ -14,7 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "standin.h"
@@ -29,6 +28,19 @@ static size_t bitmap_bytes(uint64_t disk_size)
 	uint64_t bits = (disk_size + BLOCK - 1) / BLOCK;
 
 	return (size_t)((bits + 7) / 8);
+}
+
+/* Of an image or a block device; -1 if it cannot be opened. The metadata take none of it. */
+static off_t disk_size(const struct standin_config *config)
+{
+	int fd = open(config->hosts[config->self].disk, O_RDONLY | O_CLOEXEC);
+	off_t size;
+
+	if (fd < 0)
+		return -1;
+	size = lseek(fd, 0, SEEK_END);
+	close(fd);
+	return size;
 }
 
 bool metadata_exists(const char *name)
@@ -97,14 +109,14 @@ int metadata_create(const struct resource *resource)
 	const struct standin_config *config = &resource->config;
 	struct metadata md = {.uuid = {UUID_JUST_CREATED}, .node_id = STANDIN_NO_ID};
 	char path[STANDIN_PATH * 2];
-	struct stat image;
+	off_t size = disk_size(config);
 	int fd;
 
 	if (convert_v08(config->name))
 		return 0;
-	if (stat(config->hosts[config->self].disk, &image))
+	if (size < 0)
 		return -1;
-	md.size = (uint64_t)image.st_size;
+	md.size = (uint64_t)size;
 	path_of(config->name, "bitmap", path, sizeof(path));
 	fd = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 	if (fd < 0)
@@ -147,13 +159,12 @@ static void replay_intent(struct resource *resource)
 int metadata_attach(struct resource *resource)
 {
 	const struct standin_config *config = &resource->config;
-	struct stat image;
 
 	resource->image = open(config->hosts[config->self].disk, O_RDWR | O_CLOEXEC);
 	if (resource->image < 0)
 		return -1;
-	if (metadata_read(config->name, &resource->md) || fstat(resource->image, &image) ||
-	    (uint64_t)image.st_size != resource->md.size ||
+	if (metadata_read(config->name, &resource->md) ||
+	    (uint64_t)disk_size(config) != resource->md.size ||
 	    map_bitmap(resource, bitmap_bytes(resource->md.size))) {
 		int error = errno;
 

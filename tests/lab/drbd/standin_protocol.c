@@ -21,12 +21,16 @@ static void skip_initial_sync(struct resource *resource)
 	state_set(resource, wanted, STATE_HARD);
 }
 
-/* Whether this report begins a connection or a disk's life in it. */
-static bool considers_resync(const struct resource *resource, enum disk peer_disk)
+/* Whether this report begins a connection or a disk's life in it, or follows `primary --force`. */
+static bool considers_resync(const struct resource *resource, enum role peer_role,
+			     enum disk peer_disk)
 {
 	if (!resource->peer_known || peer_disk < DISK_NEGOTIATING ||
 	    resource->state.disk < DISK_NEGOTIATING)
 		return false;
+	if (state_lacks_data(&resource->state) && peer_role == ROLE_PRIMARY &&
+	    peer_disk == DISK_UPTODATE)
+		return true;
 	return resource->state.conn < CONN_CONNECTED ||
 	       (resource->state.conn == CONN_CONNECTED &&
 		(peer_disk == DISK_NEGOTIATING || resource->state.disk == DISK_NEGOTIATING));
@@ -43,7 +47,7 @@ static void receive_state(struct resource *resource, enum role peer_role, enum d
 		real_disk = resource->peer_flags & 4 ? DISK_INCONSISTENT : DISK_CONSISTENT;
 	if (wanted.conn == CONN_WF_REPORT_PARAMS)
 		wanted.conn = CONN_CONNECTED;
-	if (considers_resync(resource, peer_disk)) {
+	if (considers_resync(resource, peer_role, peer_disk)) {
 		conn = handshake(resource, peer_role, real_disk);
 		if (conn < 0) {
 			link_stand_alone(resource);

@@ -59,6 +59,7 @@ static int ask_peer(struct resource *resource, enum request_kind kind)
 static int request_state(struct resource *resource, struct state wanted, enum request_kind kind)
 {
 	struct state new = state_sanitize(resource, resource->state, wanted);
+	bool is_forced = wanted.disk > resource->state.disk;
 	int outcome;
 
 	if (resource->state.conn >= CONN_CONNECTED) {
@@ -71,7 +72,8 @@ static int request_state(struct resource *resource, struct state wanted, enum re
 		/* The rest may have changed while we waited. */
 		new = resource->state;
 		new.role = wanted.role;
-		new.disk = wanted.disk == DISK_FAILED ? DISK_FAILED : new.disk;
+		if (wanted.disk == DISK_FAILED || is_forced)
+			new.disk = wanted.disk;
 		wanted = new;
 	}
 	return state_set(resource, wanted, 0);
@@ -131,8 +133,9 @@ static int promote(struct resource *resource, struct promotion *promotion)
 		outcome = request_primary(resource, promotion);
 		if (outcome == SS_NO_UP_TO_DATE_DISK && promotion->force &&
 		    can_be_forced(resource)) {
-			if (resource->state.conn >= CONN_CONNECTED) {
-				say(resource, "stand-in: does not force a connected copy");
+			if (resource->state.conn >= CONN_CONNECTED &&
+			    !state_lacks_data(&resource->state)) {
+				say(resource, "stand-in: if connected, forces only a new replica");
 				return ERR_STANDIN;
 			}
 			promotion->uptodate = promotion->forced = true;
@@ -198,6 +201,17 @@ static bool wants_generation(const struct resource *resource, const struct promo
 	       resource->md.uuid[UUID_BITMAP] == 0;
 }
 
+/* The peer decides the same when it learns of the forced disk; see considers_resync(). */
+static void begin_initial_sync(struct resource *resource)
+{
+	struct state wanted = resource->state;
+
+	link_send_uuids(resource, 0);
+	bitmap_fill(resource, true);
+	wanted.conn = CONN_WF_BITMAP_S;
+	state_set(resource, wanted, STATE_HARD);
+}
+
 static int become_primary(struct resource *resource, bool force)
 {
 	struct promotion promotion = {.force = force, .peer_outdated = !state_quorate(resource)};
@@ -213,6 +227,8 @@ static int become_primary(struct resource *resource, bool force)
 		uuid_set(resource, UUID_CURRENT, resource->md.uuid[UUID_CURRENT]);
 	}
 	link_send_state(resource);
+	if (promotion.forced && resource->state.conn == CONN_CONNECTED)
+		begin_initial_sync(resource);
 	return attach_loop(resource);
 }
 

@@ -22,6 +22,12 @@ bool state_suspended(const struct state *state)
 	return state->suspended || state->frozen;
 }
 
+bool state_lacks_data(const struct state *state)
+{
+	return state->conn == CONN_CONNECTED && state->disk == DISK_INCONSISTENT &&
+	       state->pdsk == DISK_INCONSISTENT;
+}
+
 bool state_quorate(const struct resource *resource)
 {
 	return !resource->config.quorum || resource->state.conn >= CONN_CONNECTED ||

@@ -441,6 +441,23 @@ def test_a_new_disk_is_copied_whole(pair):
     assert written(pair.b, 10) == "data"
 
 
+def test_the_forced_one_of_two_new_replicas_is_copied_whole(pair):
+    pair.a.adm("primary")
+    pair.a.write(10, "data")
+    for node in pair.nodes[::-1]:
+        node.adm("down")
+    pair.b.image().write_bytes(bytes(32 * nodes.MIB))
+    for node in pair.nodes:
+        node.run("drbdadm", "create-md", "--force", "r0/0", check=True)
+        node.adm("up")
+    pair.a.wait_state("Connected", "Secondary/Secondary", "Inconsistent/Inconsistent")
+    assert pair.a.adm("primary", check=False).code == 17
+    pair.a.adm("primary", "--force")
+    pair.a.adm("secondary")
+    pair.b.wait_state("Connected", "Secondary/Secondary", "UpToDate/UpToDate")
+    assert written(pair.b, 10) == "data"
+
+
 def test_a_primary_works_on_without_its_disk_and_gets_it_back(pair):
     pair.a.adm("primary")
     pair.a.write(1, "with disk")
