@@ -267,7 +267,22 @@ static void watcher_free(struct watcher *watcher)
 	watcher->used = false;
 }
 
-/* Of the statistics, only the requests that wait for the peer. Local writes never wait here. */
+/* Of a device's statistics, only its size in KiB. */
+static void dump_device(struct resource *resource, bool statistics)
+{
+	char keys[LINE_SIZE / 2];
+
+	if (!statistics || resource->image < 0) {
+		events_device(resource, "exists");
+		return;
+	}
+	publish(resource, "exists device name:%s volume:0 %s size:%llu\n", resource->config.name,
+		device_keys(resource, keys, sizeof(keys)),
+		(unsigned long long)resource->md.size / 1024);
+}
+
+/* Of a peer's statistics, only the requests that wait for the peer. Local writes never wait here.
+ */
 static const char *pending_key(const struct resource *resource, char *text, size_t size)
 {
 	unsigned count = 0;
@@ -290,12 +305,12 @@ static void dump(const char *name, bool statistics)
 		connection_key(resource, key, sizeof(key));
 		events_resource(resource, "exists");
 		if (kernel.version == 9 && !resource->has_peer) {
-			events_device(resource, "exists");
+			dump_device(resource, statistics);
 			continue;
 		}
 		publish(resource, "exists connection %s connection:%s role:%s\n", key,
 			link_name(resource->state.conn), role_name(resource->state.peer));
-		events_device(resource, "exists");
+		dump_device(resource, statistics);
 		publish(resource,
 			"exists peer-device %s volume:0 replication:%s peer-disk:%s%s "
 			"resync-suspended:no%s\n",
