@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Root's shell on a host, by ssh."""
 
+import contextlib
 import os
 import select
 import shlex
 import subprocess
 import sys
 import time
-from typing import Callable, Collection, Optional, TextIO, TypeVar
+from typing import Callable, Collection, Iterator, Optional, TextIO, TypeVar
 
 from lifecycle import questions
 
@@ -21,6 +22,10 @@ Value = TypeVar("Value")
 
 class Failed(Exception):
     """A step did not have its effect."""
+
+
+class Untested(Exception):
+    """A step had nothing to do, or lacks what it needs."""
 
 
 def require(condition: object, otherwise: str) -> None:
@@ -43,6 +48,10 @@ def eventually(attempt: Callable[[], Value], seconds: float) -> Value:
         time.sleep(POLL_S)
 
 
+def as_zimbra(script: str) -> str:
+    return shlex.join(["su", "-", "zimbra", "-c", script])
+
+
 def _reply(question: str, packages: Collection[str]) -> str:
     reply = questions.answer(question, packages)
     if reply is None:
@@ -54,21 +63,51 @@ def _reply(question: str, packages: Collection[str]) -> str:
 class Host:
     def __init__(self, target: str, ssh_config: Optional[str]) -> None:
         self._ssh = ["ssh", *(["-F", ssh_config] if ssh_config else []), *SSH_OPTIONS]
-        self._target = self.name = target
+        self.target = self.name = target
         self.name = self.ask("uname -n").partition(".")[0]
 
     def _command(self, script: str, *options: str) -> list[str]:
-        return [*self._ssh, *options, "--", self._target, shlex.join(["bash", "-ec", script])]
+        return [*self._ssh, *options, "--", self.target, shlex.join(["bash", "-ec", script])]
 
-    def ask(self, script: str, stdin: str = "") -> str:
-        """Returns the output, which is not logged."""
+    def ask(self, script: str, stdin: str = "", title: str = "") -> str:
+        """Returns the output, which is not logged. title: names a long script in an error."""
+        title = title or script
         try:
             done = subprocess.run(self._command(script), input=stdin, capture_output=True, encoding="utf-8",
                                   errors="replace", timeout=QUERY_S)
         except subprocess.TimeoutExpired:
-            raise Failed(f"{self.name}: `{script}` did not end within {QUERY_S} s") from None
-        require(done.returncode == 0, f"{self.name}: `{script}` failed: {done.stderr.strip()[-300:]}")
+            raise Failed(f"{self.name}: `{title}` did not end within {QUERY_S} s") from None
+        require(done.returncode == 0, f"{self.name}: `{title}` failed: {done.stderr.strip()[-300:]}")
         return done.stdout.strip()
+
+    def ask_zimbra(self, script: str, title: str = "") -> str:
+        return self.ask(as_zimbra(script), title=title or script)
+
+    def boot_id(self) -> str:
+        return self.ask("cat /proc/sys/kernel/random/boot_id")
+
+    @contextlib.contextmanager
+    def impaired(self, fault: str, repair: str, limit_s: float) -> Iterator[None]:
+        """Runs one script before the block, and the other after it. The host itself runs the repair, as soon
+        as the connection ends or the limit has passed, so that also works if this program is killed."""
+        script = f"""repair() {{ set +e; ({repair}) </dev/null >/dev/null 2>&1; }}
+            trap repair EXIT
+            output=$(exec </dev/null 2>&1; {fault}) || {{ echo "${{output:-failed}}"; exit; }}
+            echo impaired
+            read -rt {limit_s:.0f}"""
+        process = subprocess.Popen(self._command(script), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                   stderr=subprocess.STDOUT, start_new_session=True, bufsize=0)
+        assert process.stdin and process.stdout
+        try:
+            has_answered = select.select([process.stdout], [], [], QUERY_S)[0]
+            answer = process.stdout.read(1000).decode(errors="replace").strip() if has_answered else "timeout"
+            require(answer == "impaired", f"{self.name}: `{fault}` failed: {answer}")
+            yield
+        finally:
+            process.stdin.close()
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                process.wait(QUERY_S)
+            process.kill()
 
     def write_secret(self, path: str, text: str) -> None:
         self.ask(f"umask 77; mkdir -p {os.path.dirname(path)}; cat >{path}; sync {path}", text + "\n")

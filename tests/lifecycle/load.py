@@ -3,10 +3,11 @@
 
 import contextlib
 import pathlib
+import socket
 import threading
 import time
 from collections import Counter
-from typing import Iterator
+from typing import Callable, Iterator
 
 from base.outcome import Refusal
 from lifecycle.hosts import Failed, eventually, require
@@ -17,14 +18,16 @@ from mailtest.series import Series
 
 SMTP_S = 300
 DELIVERY_S = 1200  # Zimbra's Postfix retries a deferred mail after 300 to 600 s.
+LOGIN_PAUSE_S = 0.2
 
 
 class Load:
-    def __init__(self, account: Account, vip: str, token: str, file: pathlib.Path) -> None:
-        self._account, self._vip, self._file = account, vip, file
+    def __init__(self, account: Account, vip: str, token: str, file: pathlib.Path, front: str = "") -> None:
+        """front: the address of an MTA and a proxy in front of the VIP."""
+        self._account, self._vip, self._front, self._file = account, vip, front or vip, file
         self._series = Series(account.address)
         self._series.token = token
-        self._sender = Sender(self._series, [vip])
+        self._sender = Sender(self._series, [self._front])
         # No number is used twice, not even that of an unacknowledged mail of an interrupted run.
         self._sender.last_number = time.time_ns() // 1000000
         file.touch()
@@ -60,17 +63,53 @@ class Load:
         eventually(lambda: require(self._sender.acknowledged(first),
                                    f"no new mail is acknowledged yet. {self._sender.error}"), SMTP_S)
 
-    def _open(self) -> Mailbox:
+    def _open(self, address: str) -> Mailbox:
         try:
-            return Mailbox(self._series, [self._vip], self._account.user, self._account.password)
+            return Mailbox(self._series, [address], self._account.user, self._account.password)
         except Refusal as refusal:
             raise Failed(str(refusal)) from None
 
-    def read_back(self, expected: set[int], seconds: float = DELIVERY_S) -> int:
-        """Fetches every mail anew, and compares its body. Returns how many have arrived more than once."""
-        mailbox = eventually(self._open, seconds)
+    def imap_port(self) -> int:
+        """At the VIP."""
+        return self._open(self._vip).port
+
+    def can_log_in(self, port: int) -> bool:
+        """At the VIP, since a proxy would add its own pauses."""
+        try:
+            socket.create_connection((self._vip, port), 1).close()  # fails soon if no node has the VIP
+            self._open(self._vip).skip_old_mails()
+        except (OSError, Failed, Unavailable):
+            return False
+        return True
+
+    def downtime_s(self, port: int, action: Callable[[], None]) -> float:
+        """The longest time without a login, from the action's beginning until a login works after its end."""
+        logins, stopping = [time.monotonic()], threading.Event()
+
+        def log_in() -> None:
+            while not stopping.wait(LOGIN_PAUSE_S):
+                if self.can_log_in(port):
+                    logins.append(time.monotonic())
+
+        thread = threading.Thread(target=log_in, daemon=True)
+        thread.start()
+        try:
+            action()
+            ended = time.monotonic()
+            eventually(lambda: require(logins[-1] > ended, f"no IMAP login works at {self._vip}"), SMTP_S)
+        finally:
+            stopping.set()
+        thread.join()
+        return max(after - before for before, after in zip(logins, logins[1:]))
+
+    def read_back(self, expected: set[int], seconds: float = DELIVERY_S,
+                  hurry: Callable[[], object] = lambda: None) -> int:
+        """Fetches every mail anew, and compares its body. Returns how many have arrived more than once.
+        hurry: is called before each look."""
+        mailbox = eventually(lambda: self._open(self._front), seconds)
 
         def count() -> int:
+            hurry()
             try:
                 mailbox.scan(lambda: None)
             except Unavailable as error:

@@ -17,7 +17,7 @@ ANSWERS = {
     "press return to exit": DEFAULT,
 }
 # Those of Zimbra's programs, and those with which `zcsmgr setup` asks for a missing option.
-PROMPT = re.compile(r"(\[(y|n|yes|no|y/n)\]|press (return|enter).*|^The .*:) $", re.I)
+PROMPT = re.compile(r"(\[(y|n|yes|no|y/n)\]|press (return|enter).*|^(The|Password of) .*:) $", re.I)
 
 
 def pending(output: str) -> str:

@@ -2,7 +2,7 @@
 """The one-page report of a run, in Markdown."""
 
 from lifecycle.run import Json
-from lifecycle.steps import STEPS
+from lifecycle.steps import of_run
 
 COLUMNS = {"result": "result", "attempts": "attempts", "seconds": "took, s",
            "smtp_pause_s": "longest SMTP pause, s", "mails": "mails read back", "duplicates": "twice",
@@ -15,7 +15,7 @@ def _row(*cells: object) -> str:
 
 def page(state: Json) -> str:
     facts = state["facts"]
-    steps = {name: state["steps"].get(name, {"result": "not run"}) for name in STEPS}
+    steps = {name: state["steps"].get(name, {"result": "not run"}) for name in of_run(state)}
     passed = sum(step["result"] == "passed" for step in steps.values())
     remarks: dict[str, list[str]] = {}
     for name, step in steps.items():

@@ -3,6 +3,7 @@
 
 import argparse
 import json
+import pathlib
 import re
 import secrets
 import shlex
@@ -13,6 +14,7 @@ from typing import Any, Callable, Optional, TypeVar, cast
 from lifecycle.hosts import Failed, Host, eventually, require
 from lifecycle.load import Load
 
+KEPT = "/srv/zcsmgr-acceptance"  # survives the destruction: the backup, two passwords and the scripts
 READY_S = 3600  # for a boot and a full resync
 Json = dict[str, Any]
 Value = TypeVar("Value")
@@ -22,8 +24,9 @@ class Run:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options = options
         self.hosts = self.first, self.second = [Host(one, options.ssh_config) for one in options.hosts]
-        names = [host.name for host in self.hosts]
-        require(names[0] != names[1], f"both hosts are named {names[0]}")
+        self.third = Host(options.third_host, options.ssh_config) if options.third_host else None
+        names = [host.name for host in (*self.hosts, self.third) if host]
+        require(len(set(names)) == len(names), f"two hosts have the same name: {' '.join(names)}")
         options.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
         self._file = options.directory / "state.json"
         # facts last for the run; progress only until the current step has passed.
@@ -34,7 +37,20 @@ class Run:
         require(self.state["hosts"] == names, f"{options.directory} belongs to a run on "
                 f"{' and '.join(self.state['hosts'])}. Give another --directory")
         self.facts: Json = self.state["facts"]
-        self.load = Load(options.account, options.vip, self.state["token"], options.directory / "mails")
+        front = self.third.ask("echo $SSH_CONNECTION").split()[2] if self.third else ""
+        self.load = Load(options.account, options.vip, self.state["token"], options.directory / "mails",
+                         front)
+
+    @property
+    def other(self) -> Host:
+        """The third host, in a step that runs only with one."""
+        assert self.third
+        return self.third
+
+    def read_back(self, expected: set[int]) -> int:
+        """The third host's MTA would keep a deferred mail for minutes, so its queue is flushed."""
+        third = self.third
+        return self.load.read_back(expected, hurry=lambda: third and third.ask_zimbra("postqueue -f"))
 
     def save(self) -> None:
         new = self._file.with_suffix(".new")
@@ -59,6 +75,11 @@ class Run:
             require(code == 0 or has_only_warnings,
                     f"{host.name}: `{line.partition(' --')[0]}` ended with exit code {code}")
         self.once(f"{host.name}# {line}", attempt)
+
+    def type_script(self, host: Host, name: str, *arguments: str) -> None:
+        """One of this directory."""
+        host.write_secret(f"{KEPT}/{name}", pathlib.Path(__file__).with_name(name).read_text())
+        self.type(host, shlex.join(["bash", f"{KEPT}/{name}", *arguments]))
 
     def zcsmgr(self, verb: str, host: Optional[Host] = None) -> Any:
         """The exit code of a query describes the cluster, and not the query."""

@@ -2,23 +2,20 @@
 """The steps of a Zimbra's life. Each types the manual's commands, checks their effect, and describes it.
 Procedures of several commands are read from the manual itself."""
 
-import pathlib
+import secrets
 import shlex
 import time
 from typing import Callable
 
 import manual
-from lifecycle.hosts import COMMAND_S, Host, eventually, require
-from lifecycle.run import Run, adapted
+from lifecycle import directory, outages, undo
+from lifecycle.hosts import COMMAND_S, Host, Untested, eventually, require
+from lifecycle.run import KEPT, Json, Run, adapted
 
-KEPT = "/srv/zcsmgr-acceptance"  # survives the destruction: the backup, and two passwords
 REPOSITORY = f"{KEPT}/restic"
 BACKUP_UNIT = "zcsmgr-backup@zimbra"
 PUBLISHED_S = 60
-
-
-class Untested(Exception):
-    """The commands have succeeded, but had nothing to do."""
+REPLICATED_S = 600  # A replica tries to reach its master once a minute.
 
 
 def survey(run: Run) -> None:
@@ -34,6 +31,10 @@ def survey(run: Run) -> None:
     packages, address = first.packages(), first.ask(f"ip -o address show to {options.vip}").split()
     require("zimbra-core" in packages, f"install Zimbra on {first.name} first")
     require(address, f"{options.vip} is not an address of {first.name}")
+    if run.third:
+        run.facts.update(server=directory.setting(first, "zimbra_server_hostname"),
+                         has_own_ldap=directory.has_own_ldap(first))
+        directory.shared_entries(run.third, run.facts["server"])
     run.load.read_back(set(), seconds=0)  # tries the password once, since retries would lock the account
     run.facts.update(packages=packages, address=f"{address[3]} dev {address[1]}", date=time.strftime("%F"),
                      system=first.ask('. /etc/os-release; echo "$PRETTY_NAME, $(uname -srm)"'),
@@ -59,11 +60,11 @@ def _require_active(run: Run, host: Host) -> str:
 
 
 def cut_power(run: Run) -> str:
-    (active, standby), boot_id = run.roles(), "cat /proc/sys/kernel/random/boot_id"
-    before = run.once("boot", lambda: active.ask(boot_id))
+    active, standby = run.roles()
+    before = run.once("boot", active.boot_id)
     run.type(standby, "zcsmgr crash-test --yes")
     seen = _require_active(run, standby)
-    require(eventually(lambda: active.ask(boot_id), PUBLISHED_S) != before, f"{active.name} has not booted")
+    require(eventually(active.boot_id, PUBLISHED_S) != before, f"{active.name} has not booted")
     return f"{seen}; {active.name} has booted"
 
 
@@ -116,8 +117,9 @@ def _require_published(run: Run, kind: str) -> None:
 
 
 def back_up(run: Run) -> str:
-    """The repository is a directory of the first host, which is the standby now, and is restored later."""
-    require(run.roles()[1] is run.first, f"move the service to {run.second.name} first")
+    """The repository is a directory of the first host, which is made the standby, and is restored later."""
+    if run.roles()[0] is run.first:
+        move(run)
     create, *schedule = manual.lines("back-up", "backup.md")
     run.first.write_secret(f"{KEPT}/restic-password", run.state["token"])
     for host in run.hosts:
@@ -127,7 +129,9 @@ def back_up(run: Run) -> str:
     for host in run.hosts:
         for line in schedule:
             run.type(host, line)
-    run.facts["last_backed_up"] = max(run.load.acknowledged())
+    backed_up = run.load.acknowledged()
+    run.read_back(backed_up)  # A third host's queue is not in the backup.
+    run.facts["last_backed_up"] = max(backed_up)
     state = f"systemctl show --value -p ActiveState {BACKUP_UNIT}"
     run.first.ask(f"systemctl start {BACKUP_UNIT}")
     eventually(lambda: require(run.first.ask(state) in ("inactive", "failed"), "the backup runs"), COMMAND_S)
@@ -136,8 +140,19 @@ def back_up(run: Run) -> str:
     return "the status shows the backup"
 
 
+def _require_no_rehearsal(run: Run, standby: Host) -> str:
+    """The container of a rehearsal reaches no other server."""
+    began, answer = time.monotonic(), run.zcsmgr("rehearse", standby)
+    seconds = time.monotonic() - began
+    require(answer["result"] == "refused" and "LDAP" in answer["text"], f"no refusal, but: {answer['text']}")
+    require(not run.service().get("rehearsal"), "the status shows a rehearsal")
+    return f"refused after {seconds:.0f} s, since the server has no LDAP of its own"
+
+
 def rehearse(run: Run) -> str:
     standby, account = run.roles()[1], run.options.account
+    if run.third and not run.facts["has_own_ldap"]:
+        return _require_no_rehearsal(run, standby)
     standby.write_secret(f"{KEPT}/mail-password", account.password)
     run.type(standby, shlex.join(["zcsmgr", "rehearse", "--mailbox", account.address,
                                   "--password-file", f"{KEPT}/mail-password"]))
@@ -150,11 +165,15 @@ def destroy(run: Run) -> str:
     active, standby = run.roles()
     size = 'blockdev --getsize64 "$(findmnt -no SOURCE /opt/zimbra)"'
     run.facts["size_mb"] = run.once("size", lambda: int(active.ask(size)) >> 20)
+    if run.facts.get("has_own_ldap"):  # The backup lacks this account, and the other LDAP servers have it.
+        address = f"acceptance-{run.state['token']}@{run.options.account.address.partition('@')[2]}"
+        create = f"zmprov ca {address} aA1-{secrets.token_hex()}"
+        run.once("account", lambda: active.ask_zimbra(create, "zmprov ca"))
+        run.once("replicated", lambda: eventually(lambda: directory.require_agreement(active), REPLICATED_S))
     run.type(active, "zcsmgr stop zimbra")
     run.facts["last_destroyed"] = max(run.load.acknowledged())
     for host in (standby, active):
-        host.write_secret(f"{KEPT}/destroy", pathlib.Path(__file__).with_name("destroy").read_text())
-        run.type(host, f"bash {KEPT}/destroy")
+        run.type_script(host, "destroy")
         require(not host.packages() and not host.existing(["/opt/zimbra"]), f"{host.name} still has Zimbra")
     newer = run.load.acknowledged() - expected_mails(run)
     return f"both replicas are erased, with {len(newer)} mails that came after the backup began"
@@ -177,6 +196,13 @@ def restore(run: Run) -> str:
     return f"a pair again; {_require_active(run, run.second)}"
 
 
+def compare_ldap_servers(run: Run) -> str:
+    if not run.facts["has_own_ldap"]:
+        raise Untested("the server has no LDAP of its own")
+    active = run.roles()[0]
+    return eventually(lambda: directory.require_agreement(active), REPLICATED_S)
+
+
 def expected_mails(run: Run) -> set[int]:
     """Every acknowledged mail, except for those between the backup and the destruction."""
     destroyed = range(run.facts.get("last_backed_up", 0) + 1, run.facts.get("last_destroyed", 0) + 1)
@@ -184,5 +210,13 @@ def expected_mails(run: Run) -> set[int]:
 
 
 STEPS: dict[str, Callable[[Run], str]] = {
-    "adopt": adopt, "power-cut": cut_power, "move": move, "patch": patch, "upgrade": upgrade,
-    "backup": back_up, "rehearse": rehearse, "destroy": destroy, "restore": restore}
+    "adopt": adopt, "power-cut": cut_power, "move": move, "ldap-stopped": outages.stop_ldap,
+    "ldap-unreachable": outages.block_ldap, "ldap-hung": outages.hang_ldap,
+    "boot-orders": outages.boot_in_all_orders, "undo": undo.undo_bad_patch, "patch": patch,
+    "upgrade": upgrade, "backup": back_up, "rehearse": rehearse, "destroy": destroy, "restore": restore,
+    "ldap-agrees": compare_ldap_servers}
+WITH_THIRD_HOST = ("ldap-stopped", "ldap-unreachable", "ldap-hung", "boot-orders", "ldap-agrees")
+
+
+def of_run(state: Json) -> list[str]:
+    return [name for name in STEPS if len(state["hosts"]) == 3 or name not in WITH_THIRD_HOST]

@@ -70,6 +70,11 @@ def test_a_server_is_adopted_loses_power_and_moves(built):
     assert 0 < steps["adopt"]["mails"] < steps["power-cut"]["mails"] < steps["move"]["mails"]
 
 
+def test_a_bad_patch_is_undone(built):
+    with audited(built):
+        assert "ratio" in accept(built, "undo")["undo"]["seen"]
+
+
 @pytest.mark.parametrize("step, number", [("patch", 2), ("upgrade", 3)])
 def test_the_pair_is_updated(built, step, number):
     built.offer(number)
@@ -112,4 +117,4 @@ def test_the_restore_stops_at_obstacles_and_continues(built):
     for node in lab.nodes:
         assert "@" not in lab.shell(node, "cat /etc/rsyslog.d/60-zimbra.conf; logger -p local0.err restored")
         lab.until("the line is logged", lambda: "restored" in lab.shell(node, "cat /var/log/zimbra.log"))
-    assert "9 of 9 steps passed" in read(lab.path("acceptance", "report.md"))
+    assert "10 of 10 steps passed" in read(lab.path("acceptance", "report.md"))

@@ -39,6 +39,10 @@ BOOT = """cat /proc/sys/kernel/random/uuid >/run/lab/boot_id
 mount --bind /run/lab/boot_id /proc/sys/kernel/random/boot_id
 mount --bind /proc/sys/net /proc/sys/net
 """
+BMC_PASSWORD = "lab-bmc-password"
+POWER = f"""#!/bin/sh
+printf '%s\\n' "action=$1" "plug=$2" ip={{}} password={BMC_PASSWORD} | {HERE}/fence_lab
+"""
 MODULE_TOOLS = {"modprobe": '[ "$*" = drbd ]', "modinfo": "cat /sys/module/drbd/version"}
 
 
@@ -73,7 +77,7 @@ class BareHosts(SystemdCluster):
             "--password-file", self.path("password"), "--ssh-config", self.path("ssh-config"),
             "--directory", self.path("acceptance"), "--json", "--yes", *options, "--",
             "--address", f"{VIP}/24", "--link", "10.77.2.0/24", "--volume-group", "vg0",
-            "--qdevice", qnetd.ADDRESS, *fencing),
+            "--qdevice", qnetd.ADDRESS, *fencing, "--password-file", self.path("bmc.sock.password")),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, preexec_fn=self.enter_cgroup("outside"))
         assert result.returncode == code, result.stdout
         return json.loads(result.stdout)["steps"]
@@ -132,8 +136,8 @@ class BareHosts(SystemdCluster):
         write(self.path("ssh-config"),
               f"IdentityFile {keys}/id_ed25519\nUserKnownHostsFile {keys}/known_hosts\n" +
               "".join(f"Host {NAMES[n - 1]}\nHostName 172.17.18.19{n}\n" for n in HOSTS))
-        write(self.path("power"), "#!/bin/sh\nprintf 'action=%s\\nplug=%s\\nip=%s\\n' \"$1\" \"$2\" "
-              f"{self.path('bmc.sock')} | {HERE}/fence_lab\n", 0o755)
+        write(self.path("bmc.sock.password"), BMC_PASSWORD, 0o600)
+        write(self.path("power"), POWER.format(self.path("bmc.sock")), 0o755)
 
     def _make_disk(self, resource: str) -> None:
         """`zcsmgr setup` makes it."""

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The hosts of tests/acceptance with the full stand-in for Zimbra. The first is a mailbox server,
+installed from the packages of tests/zimbra. The third has the master LDAP, the MTA and the proxy."""
+
+import os
+import pathlib
+import re
+import shutil
+
+from bare_hosts import FIRST, THIRD, BareHosts
+from cluster import PACKAGES, SOURCE, read, require_programs, run, write
+from description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
+from other_servers import MAILBOX_ROLES
+from package_cluster import STAND_INS
+from release import Publisher
+from systemd_cluster import INSTALL_S
+from watched import VIP
+from zimbra_cluster import PROFILES, STAND_IN
+
+HOME = "/opt/zimbra"
+EDGE = BareHosts.THIRD_NAMES.split()[0]
+EDGE_URL = f"ldap://{EDGE}:389"
+SERVERS = ("zimbra-servers", "postfix", "postfix-ldap")
+SUDOERS = "Defaults !fqdn\nzimbra ALL = NOPASSWD: /opt/zimbra/libexec/, /opt/zimbra/common/sbin/\n"
+ADD_ZIMBRA = (f"groupadd -g {ZIMBRA_ID} zimbra\n"
+              f"useradd -M -u {ZIMBRA_ID} -g zimbra -d {HOME} -s /bin/bash zimbra")
+# The work of zmsetup.pl, after an installation or an upgrade.
+CONFIGURE = f"""#!/bin/bash
+set -e
+grep -qs '<key ' {HOME}/conf/localconfig.xml || tar -C {HOME} --numeric-owner -xf {HOME}/libexec/content.tgz
+[ "$(hostname --fqdn)" = {SERVER_NAME} ]
+crontab -u zimbra - <{HOME}/conf/crontab
+sed -i 's/USER GROUP/root adm/' /etc/logrotate.d/zimbra
+su - zimbra -c 'zmcontrol start' </dev/null >/tmp/zmsetup.log 2>&1
+"""
+
+
+def _edit(path: pathlib.Path, pattern: str, replacement: str) -> None:
+    text, count = re.subn(pattern, replacement, path.read_text())
+    assert count, f"{path} lacks {pattern}"
+    path.write_text(text)
+
+
+def _directory(roles: dict[str, tuple[str, ...]]) -> str:
+    """The stand-in's LDIF, with these servers in place of its single one. The hosts have no name server."""
+    entries = read(f"{STAND_IN}/conf/server.ldif").replace("Lookup: dns", "Lookup: native").split("\n\n")
+    single = next(entry for entry in entries if "{SERVER_NAME}" in entry)
+    entries.remove(single)
+    for name, own in roles.items():
+        entry = re.sub(rf"zimbraServiceEnabled: (?!({'|'.join(own)})\n).*\n", "", single)
+        entries.append(entry.replace("{SERVER_NAME}", name))
+    return "\n\n".join(entries) + "\n"
+
+
+class SiteHosts(BareHosts):
+    ROLES = MAILBOX_ROLES
+
+    def boot_script(self, host: int) -> str:
+        """Zimbra gives slapd and nginx a capability instead."""
+        return (super().boot_script(host) + "echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start\n"
+                "mkdir -m 777 /run/slapd\n")
+
+    def _write_node(self, node: int) -> None:
+        require_programs(*SERVERS)
+        super()._write_node(node)
+        run(["cp", "-a", *(f"{PACKAGES}/{name}/usr" for name in SERVERS), self.node_path(node, "upper")])
+        self.root_path(node, "/usr/bin/sudo").chmod(0o4755)
+        os.chmod(self.node_path(node), 0o700)  # keeps this machine's users away from it
+        self.root_path(node, "/usr/bin/nc").unlink(missing_ok=True)
+        self.root_path(node, "/usr/bin/nc").symlink_to("nc.openbsd")
+        shutil.copy(f"{STAND_INS}/crontab", self.root_path(node, "/usr/local/sbin/crontab"))
+        shutil.copy(f"{PACKAGES}/zimbra-servers/etc/pam.d/sudo", self.root_path(node, "/etc/pam.d/sudo"))
+        write(self.root_path(node, "/etc/sudoers"), SUDOERS, 0o440)
+        write(self.root_path(node, "/var/knobs/events"), "", 0o666)
+        write(self.root_path(node, "/var/knobs/profile"),
+              "".join(f"{key} {value}\n" for key, value in PROFILES["quick"].items()))
+
+    def _new_tree(self, name: str) -> pathlib.Path:
+        tree = pathlib.Path(self.path(name))
+        tree.mkdir()
+        run([f"{STAND_IN}/mkfs_content", str(tree), PACKAGES])
+        return tree
+
+    def _install_third(self) -> None:
+        """A single server under another name, whose Postfix and nginx lead to the mailbox server."""
+        tree = self._new_tree("third")
+        for file in (*tree.glob("conf/**/*"), tree / "lab/description"):
+            if file.is_file() and not file.is_symlink():
+                file.write_text(file.read_text().replace(SERVER_NAME, EDGE))
+        _edit(tree / "conf/zmconfigd/postfix.cf", f"lmtp:inet:{EDGE}", f"lmtp:inet:{SERVER_NAME}")
+        _edit(tree / "conf/zmconfigd/postfix.cf", "content_filter = .*\n", "")
+        _edit(tree / "conf/nginx/templates/nginx.conf.main.template", "%%address%%", VIP)
+        run(["lab/certify", "1825", "slapd", "nginx", "smtpd"], cwd=tree)
+        write(tree / "lab/server.ldif", _directory({SERVER_NAME: self.ROLES, EDGE: ("ldap", "mta", "proxy")}))
+        self.shell(THIRD, f"""
+            {ADD_ZIMBRA}
+            groupadd -g {POSTFIX_ID} postfix; groupadd -g {POSTDROP_ID} postdrop
+            useradd -M -u {POSTFIX_ID} -g postfix postfix; usermod -aG postfix zimbra
+            cp -a {tree} {HOME}; ln -s {HOME}/common/conf /etc/postfix
+            install {SOURCE}/tests/zimbra/zimbra.init /etc/init.d/zimbra; update-rc.d zimbra defaults
+            systemctl start zimbra""")
+
+    def _mailbox_server(self) -> pathlib.Path:
+        """The files that the stand-in's setup unpacks."""
+        tree = self._new_tree("mailbox")
+        run([f"{STAND_IN}/make_mailbox_only", str(tree), self.path("third/conf/ca"), EDGE_URL, EDGE_URL])
+        return tree
+
+    def install_zimbra(self) -> None:
+        self._install_third()
+        tree, archive = self._mailbox_server(), pathlib.Path(self.path("content.tgz"))
+        for tool in ("zmfixperms", "zmsyslogsetup"):
+            if not (tree / "libexec" / tool).exists():
+                (tree / "libexec" / tool).symlink_to("/bin/true")
+        run(["tar", "--numeric-owner", "--exclude=./.install_history", "-czf", str(archive), "."], cwd=tree)
+        publisher = Publisher(self.path("repository"), CONFIGURE, {f"{HOME}/libexec/content.tgz": archive},
+                              seen_as=self.path("offered"), roles=("zimbra-core", "zimbra-store"))
+        for make in (lambda: publisher.release(self.releases[0]), publisher.patch,
+                     lambda: publisher.release(self.releases[1])):
+            shutil.copytree(publisher.repository, self.path(f"repository-{make()}"))
+        self.offer(1)
+        self.shell(FIRST, f"{ADD_ZIMBRA}; cd {self.releases[0]}; ./install.sh <<<'{publisher.answers()}'",
+                   INSTALL_S)
+
+    def offer(self, number: int) -> None:
+        """Zimbra's repository then has the first release (1), a patch (2), or the next release (3)."""
+        shutil.copytree(self.path(f"repository-{number}"), self.path("offered"), dirs_exist_ok=True)
