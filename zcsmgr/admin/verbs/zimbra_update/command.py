@@ -13,10 +13,10 @@ from base.host import LONG_S, Host
 from base.outcome import Failure, Interrupted, Refusal, UsageError
 from base.units import matching
 from node import cluster, network, peers, private_mounts
-from node.cluster import Json
 from verbs.zimbra_update import contents, database, history, localconfig, prepare
 from verbs.zimbra_update.installer import UNFINISHED, Installer
 from verbs.zimbra_update.packages import Packages
+from verbs.zimbra_update.service import Service
 from zimbra import zimbra, zimbra_settings
 from zimbra.zimbra import HOME, PACKAGE_FILES
 
@@ -66,28 +66,19 @@ class Update:
     def __init__(self, options: argparse.Namespace, console: Console, host: Host,
                  installer: Optional[Installer]) -> None:
         self._options, self._console, self._host, self._installer = options, console, host, installer
-        status = cluster.status(host)
-        self._node = status["node"]
-        self._services = cluster.layout(host, status["config"]["path"], self._node)["services"]
-        self._service = cluster.choose(self._services, None, "zimbra", self._node)
-        self._name = self._service["name"]
-        self._peers = [node for node in self._service["nodes"] if node != self._node]
-        self._state = cluster.named(status["services"], self._name)
-        self._is_out_of_control = bool(self._state["until"])
-        self._present = [node["name"] for node in status["nodes"] if node["present"]]
-        if cluster.resources([self._service], "zimbra")[0]["directory"] != HOME:
-            raise Refusal(f"Zimbra's packages install into {HOME}, but {self._name} uses another directory")
+        self._service = Service(console, host)
 
     def takes_replica(self) -> bool:
         """After an interrupted update, the service waits for whichever node finishes it."""
-        holder = self._state["holder"]
-        return bool(holder == self._node or (self._state["until"] and holder not in self._present))
+        service, holder = self._service, self._service.state["holder"]
+        return bool(holder == service.node or (service.state["until"] and holder not in service.present))
 
     def update_standby(self) -> str:
-        host, options = self._host, self._options
-        self._console.confirm(f"Update Zimbra's packages on the standby {self._node}?", options.yes)
+        host, options, service = self._host, self._options, self._service
+        self._console.confirm(f"Update Zimbra's packages on the standby {service.node}?", options.yes)
         if not host.entries(PACKAGE_FILES):
-            peer = peers.connect(self._console, host, (self._peers or [self._node])[0], options.login or "")
+            source = (service.peers or [service.node])[0]
+            peer = peers.connect(self._console, host, source, options.login or "")
             with self._console.busy(f"Copying {PACKAGE_FILES} from {peer.name}"):
                 prepare.copy_package_files(host, peer)
         contents.remember_own_files(host)
@@ -96,7 +87,7 @@ class Update:
         packages = Packages(host, self._console, OWN_PROCESSES)
         rules = host.text(LOGROTATE)  # zimbra-core installs placeholders, which nothing fills in here.
         try:
-            with private_mounts.entered(host, self._services), packages.released():
+            with private_mounts.entered(host, self._service.all_layouts), packages.released():
                 host.run("mount", "--bind", PACKAGE_FILES, HOME)
                 packages.repair()
                 if self._installer:
@@ -109,7 +100,7 @@ class Update:
             if rules:
                 host.write(LOGROTATE, rules)
             zimbra.disable_boot_service(host).apply()
-        return (f"Zimbra's packages on {self._node} are up to date. The running Zimbra changes only when a "
+        return (f"Zimbra's packages on {service.node} are up to date. The running Zimbra changes only when a "
                 "node runs this command while it is active; `zcsmgr check` shows whether that is still due.")
 
     def _share_settings(self) -> None:
@@ -117,8 +108,8 @@ class Update:
         host = self._host
         host.write(zimbra.CRON_GUARD, zimbra_settings.GUARD_SCRIPT)
         zimbra_settings.guard_crontab(host)
-        for node in self._peers:
-            if node not in self._present:
+        for node in self._service.peers:
+            if node not in self._service.present:
                 self._console.paragraph(f"{node} is down, and lacks the new crontab and logrotate rules. "
                                         "Copy them once it is upgraded, as zimbra.md in the manual shows.")
                 continue
@@ -126,18 +117,6 @@ class Update:
             for path in filter(host.exists, (zimbra.CRON_GUARD, LOGROTATE)):
                 peer.write(path, host.text(path))
             peer.run("crontab", "-u", zimbra.USER, "-", stdin=host.run("crontab", "-u", zimbra.USER, "-l"))
-
-    def _take_out_of_control(self) -> None:
-        """Zimbra keeps running, but no node will start it half-changed."""
-        stack = self._service["stack"]
-        below: Json = stack[[one["type"] for one in stack].index("zimbra") - 1]
-        cluster.command(self._host, "start", self._name, "--until", below["name"], "--on", self._node)
-        self._is_out_of_control = True
-
-    def _hand_back(self) -> None:
-        with self._console.busy("zcsmgr is taking control of Zimbra again"):
-            cluster.command(self._host, "start", self._name)
-        self._is_out_of_control = False
 
     @contextmanager
     def _handed_back_if_unchanged(self, record: contents.Record) -> Iterator[None]:
@@ -149,8 +128,8 @@ class Update:
             was_asking = self._installer and history.text(self._host) == sessions
             if (was_asking or not isinstance(failure, Interrupted)) and record.fingerprint() == before:
                 record.save()
-                if not self._state["until"]:
-                    self._hand_back()
+                if not self._service.state["until"]:
+                    self._service.hand_back()
             raise
 
     def _patch(self, packages: Packages, record: contents.Record, archives: Optional[List[str]]) -> None:
@@ -158,7 +137,7 @@ class Update:
         record.require_same_release()
         localconfig.preserve(host)
         record.save()
-        if self._state["until"]:  # Package scripts use a running Zimbra.
+        if self._service.state["until"]:  # Package scripts use a running Zimbra.
             self._console.line("Continuing an interrupted update.")
             host.attempt("su", "-", zimbra.USER, "-c", "zmcontrol status || zmcontrol start",
                          timeout_s=SLOW_COMMAND_S)
@@ -169,20 +148,20 @@ class Update:
         packages.reinstall(record.left_out())
 
     def _upgrade(self, packages: Packages, record: contents.Record, installer: Installer) -> None:
-        with _named_as_server(self._host, cluster.resources([self._service], "address")[0]["ip"]):
+        with _named_as_server(self._host, cluster.resources([self._service.layout], "address")[0]["ip"]):
             installer.run_on_replica(packages, record)
         packages.install(self._options.package)
 
     def _change_replica(self, packages: Packages) -> contents.Record:
-        host, archives = self._host, None
+        host, service, archives = self._host, self._service, None
         contents.remember_own_files(host)
         if not self._installer and not packages.is_unfinished():
             archives = packages.download(self._options.package)
         # Making a missing record takes a while, so that also happens while failover still works.
-        early = None if self._is_out_of_control else contents.Record(host)
-        if early and cluster.service(host, self._name)["epoch"] != self._state["epoch"]:
-            raise Refusal(f"{self._name} has moved meanwhile. Repeat the command")
-        self._take_out_of_control()
+        early = None if service.is_out_of_control else contents.Record(host)
+        if early and cluster.service(host, service.name)["epoch"] != service.state["epoch"]:
+            raise Refusal(f"{service.name} has moved meanwhile. Repeat the command")
+        service.take_out_of_control()
         record = early or contents.Record(host)
         record.expect(database.files(host))
         with self._handed_back_if_unchanged(record):
@@ -205,9 +184,9 @@ class Update:
                 left_out = self._change_replica(packages).left_out()
         except Failure as failure:
             state = ("Until it succeeds, zcsmgr neither monitors Zimbra nor starts it on another node"
-                     if self._is_out_of_control else "Zimbra is unchanged, and failover stays on")
+                     if self._service.is_out_of_control else "Zimbra is unchanged, and failover stays on")
             raise type(failure)(f"{failure}. {state}", failure.code) from None
-        self._hand_back()
+        self._service.hand_back()
         # The update may have reset the settings that protect mail.
         host.run(zimbra.helper_program("zimbra-enable-sync"), timeout_s=LONG_S)
         if self._installer:
@@ -219,7 +198,8 @@ class Update:
             return "Zimbra is upgraded. Run `zcsmgr check` when all nodes are."
         if database.unpack_times(host) == unpacked:
             return "No new patch was found. The replicated disk has this node's packages."
-        return (f"Zimbra is patched. The patch takes effect with `zcsmgr move {shlex.quote(self._name)}`, "
+        name = shlex.quote(self._service.name)
+        return (f"Zimbra is patched. The patch takes effect with `zcsmgr move {name}`, "
                 "or with any other move or restart.")
 
 

@@ -30,7 +30,7 @@ INSTALLING = "unknown"  # the version of CORE until the installer has finished
 OTHER = "other"  # the version of files that do not match the package database
 
 
-def _read(host: Host, path: str, kind: type) -> Dict[str, Any]:
+def read(host: Host, path: str, kind: type) -> Dict[str, Any]:
     """A damaged file counts as missing. HOME may belong to the user zimbra, so no link is followed."""
     try:
         found = json.loads(host.attempt("dd", f"if={path}", "iflag=nofollow,nonblock", "bs=1M").output)
@@ -39,7 +39,7 @@ def _read(host: Host, path: str, kind: type) -> Dict[str, Any]:
         return {}
 
 
-def _write(host: Host, path: str, content: Dict[str, Any]) -> None:
+def write(host: Host, path: str, content: Dict[str, Any]) -> None:
     """Unlike Host.write(), this replaces a link."""
     script = 'rm -f "$0.new"; dd of="$0.new" conv=excl,fsync bs=1M; mv -T "$0.new" "$0"; sync "${0%/*}"'
     host.run("sh", "-ec", script, path, stdin=json.dumps(content, indent=1, sort_keys=True) + "\n")
@@ -55,7 +55,7 @@ def _merged(first: Files, second: Files) -> Files:
 
 def remember_own_files(host: Host) -> None:
     """Before this node's package database changes."""
-    _write(host, FORMER_FILES, _merged(_read(host, FORMER_FILES, list), database.files(host)))
+    write(host, FORMER_FILES, _merged(read(host, FORMER_FILES, list), database.files(host)))
 
 
 class Record:
@@ -63,14 +63,14 @@ class Record:
 
     def __init__(self, host: Host) -> None:
         self._host, self._began, self._unpacked = host, time.time(), database.unpack_times(host)
-        self.versions: Dict[str, str] = _read(host, VERSIONS, str)
-        self._files: Files = _read(host, FILES, list)
+        self.versions: Dict[str, str] = read(host, VERSIONS, str)
+        self._files: Files = read(host, FILES, list)
         self.is_interrupted = self.versions.get(CORE) == INSTALLING
         release = history.configured(host)
         if CORE in release and self.versions.get(CORE) not in (None, INSTALLING, release[CORE]):
             self.versions = {}  # The installer was run by hand, or 0.4.0 believed its exit code.
         elif not self.versions:
-            self.versions, self._files = _read(host, FORMER_VERSIONS, str), {}
+            self.versions, self._files = read(host, FORMER_VERSIONS, str), {}
         if not self.versions or not self._files:
             self._examine(release)
 
@@ -88,7 +88,7 @@ class Record:
                 self.versions[name] = version if is_proved else OTHER
         if CORE in release and not self.is_interrupted:
             self.versions[CORE] = release[CORE]
-        own = _merged(_read(self._host, FORMER_FILES, list), database.files(self._host))
+        own = _merged(read(self._host, FORMER_FILES, list), database.files(self._host))
         self._files = _merged(self._files, own)
 
     def require_same_release(self) -> None:
@@ -98,8 +98,8 @@ class Record:
                           "installer", "INSTALLER_NEEDED")
 
     def save(self, is_installing: bool = False) -> None:
-        _write(self._host, VERSIONS, {**self.versions, CORE: INSTALLING} if is_installing else self.versions)
-        _write(self._host, FILES, self._files)
+        write(self._host, VERSIONS, {**self.versions, CORE: INSTALLING} if is_installing else self.versions)
+        write(self._host, FILES, self._files)
 
     def expect(self, files: Files) -> None:
         self._files = _merged(self._files, files)
@@ -120,7 +120,7 @@ class Record:
     def delete_obsolete(self) -> Tuple[Dict[str, str], Files]:
         """Returns what the replica has then. A package that only the peer has installed keeps its files."""
         host, left_out = self._host, self.left_out()
-        own, former = database.files(host), _read(host, FORMER_FILES, list)
+        own, former = database.files(host), read(host, FORMER_FILES, list)
         current = {name: version for name, version in zimbra.packages(host).items() if name not in left_out}
         if CORE not in current or CORE not in own:
             raise Failure(f"the package database lacks a complete {CORE}. Repair it, and repeat the command")

@@ -33,7 +33,7 @@ def look(paths: Iterable[str]) -> Dict[str, Tuple[int, float]]:
 
 
 @contextmanager
-def _opened(directory: str) -> Iterator[int]:
+def opened(directory: str) -> Iterator[int]:
     """Follows no link below HOME, since the user zimbra may have made it."""
     with ExitStack() as stack:
         fd = os.open(HOME, os.O_DIRECTORY)
@@ -47,7 +47,7 @@ def _opened(directory: str) -> Iterator[int]:
 def _delete(path: str, began: float) -> None:
     directory, name = os.path.split(path)
     try:
-        with _opened(directory) as fd:
+        with opened(directory) as fd:
             facts = os.lstat(name, dir_fd=fd)
             if stat.S_ISDIR(facts.st_mode):
                 os.rmdir(name, dir_fd=fd)

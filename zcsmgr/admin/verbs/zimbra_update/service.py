@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Zimbra's service in the cluster, and who controls it during an update."""
+from base.console import Console
+from base.host import Host
+from base.outcome import Refusal
+from node import cluster
+from node.cluster import Json
+from zimbra.zimbra import HOME
+
+
+class Service:
+    """state and present are those at the beginning of the command."""
+
+    def __init__(self, console: Console, host: Host) -> None:
+        self._console, self._host = console, host
+        status = cluster.status(host)
+        self.node = status["node"]
+        self.all_layouts = cluster.layout(host, status["config"]["path"], self.node)["services"]
+        self.layout = cluster.choose(self.all_layouts, None, "zimbra", self.node)
+        self.name = self.layout["name"]
+        self.peers = [node for node in self.layout["nodes"] if node != self.node]
+        self.state = cluster.named(status["services"], self.name)
+        self.is_out_of_control = bool(self.state["until"])
+        self.present = [node["name"] for node in status["nodes"] if node["present"]]
+        if cluster.resources([self.layout], "zimbra")[0]["directory"] != HOME:
+            raise Refusal(f"Zimbra's packages install into {HOME}, but {self.name} uses another directory")
+
+    def take_out_of_control(self) -> None:
+        """Zimbra keeps running, but no node will start it half-changed."""
+        stack = self.layout["stack"]
+        below: Json = stack[[one["type"] for one in stack].index("zimbra") - 1]
+        cluster.command(self._host, "start", self.name, "--until", below["name"], "--on", self.node)
+        self.is_out_of_control = True
+
+    def hand_back(self) -> None:
+        with self._console.busy("zcsmgr is taking control of Zimbra again"):
+            cluster.command(self._host, "start", self.name)
+        self.is_out_of_control = False
