@@ -343,14 +343,18 @@ const struct cli_verb cli_verbs[] = {
 	 "INSTALLER. Run it on the standby, and then on the active node, where it also\n"
 	 "changes the replicated disk. A patch takes effect with the next move or restart.\n"
 	 "After an interruption, repeat the command.\n\n"
+	 "A copy of the programs is kept. --undo puts it back with one restart, on either\n"
+	 "node. Mail, certificates and LDAP stay as they are.\n\n"
 	 "Options\n"
+	 "  --undo             go back to the programs from before the last update\n"
 	 "  --package NAME     also install this package; may be repeated\n"
 	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
 	 "  --yes              do not ask for confirmation\n"
 	 "  -- OPTION...       pass these options to the installer\n\n"
 	 "Example\n"
 	 "  zcsmgr zimbra-update\n"
-	 "  zcsmgr zimbra-update /root/zcs-10.1\n",
+	 "  zcsmgr zimbra-update /root/zcs-10.1\n"
+	 "  zcsmgr zimbra-update --undo\n",
 	 setup_program_verb},
 	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_CONFIG,
 	 "copy the configuration to the peer, and apply it",

@@ -28,6 +28,7 @@
 #define HOME	   "/opt/zimbra"
 #define VERSIONS   HOME "/.zcsmgr-packages"
 #define FILES	   HOME "/.zcsmgr-files"
+#define UNDONE	   HOME "/.zcsmgr-undone"
 #define UNFINISHED "/var/lib/zcsmgr/zimbra-installer.json"
 
 enum { REPLICA_MS = 10 * 1000 };
@@ -100,17 +101,48 @@ static void report_difference(int fd, const char *name, const char *on_replica, 
 		*on_node ? "" : "; without the option if you have removed that package");
 }
 
-static void compare_record(int fd, const struct host_packages *packages)
+static json_t *load(const char *path)
 {
-	int file = user_file_open(VERSIONS, O_RDONLY);
-	json_auto_t *replica = json_loadfd(file, 0, NULL), *node = json_object();
-	const char *name;
+	int file = user_file_open(path, O_RDONLY);
+	json_t *content = json_loadfd(file, 0, NULL);
 
 	if (file >= 0)
 		close(file);
+	return content;
+}
+
+/* An undo leaves the newer packages on the nodes. Gives `node` the replica's versions in their
+   place, and returns one of their names, or NULL. */
+static const char *discount_undone(json_t *undone, json_t *replica, json_t *node)
+{
+	const char *name, *found = NULL;
+	json_t *version;
+
+	json_object_foreach(undone, name, version) {
+		json_t *earlier = json_object_get(replica, name);
+
+		if (*field_text(undone, name) && *field_text(node, name) &&
+		    (!found || strcmp(name, "zimbra-patch") == 0))
+			found = name;
+		if (strcmp(field_text(undone, name), field_text(node, name)) != 0)
+			continue;
+		if (earlier)
+			json_object_set(node, name, earlier);
+		else
+			json_object_del(node, name);
+	}
+	return found;
+}
+
+static void compare_record(int fd, const struct host_packages *packages)
+{
+	json_auto_t *replica = load(VERSIONS), *undone = load(UNDONE), *node = json_object();
+	const char *name, *undone_name;
+
 	for (unsigned i = 0; i < packages->count; i++)
 		json_object_set_new(node, packages->all[i].name,
 				    json_string(packages->all[i].version));
+	undone_name = discount_undone(undone, replica, node);
 	name = find_difference(replica, node);
 	if (name && json_is_object(replica))
 		report_difference(fd, name, field_text(replica, name), field_text(node, name));
@@ -120,6 +152,11 @@ static void compare_record(int fd, const struct host_packages *packages)
 			"the replicated disk has no verified record of its packages, so it may "
 			"lack a patch. The next `zcsmgr zimbra-update` on the active node makes "
 			"one");
+	else if (undone_name)
+		check_child_report(fd, FINDING_WARNING,
+				   "the update to %.95s %.60s was undone, so Zimbra lacks its "
+				   "fixes until a newer patch is published",
+				   undone_name, field_text(undone, undone_name));
 	else
 		check_child_report(fd, FINDING_OK, "the replicated disk has the same versions");
 }

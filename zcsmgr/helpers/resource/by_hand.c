@@ -51,6 +51,7 @@ static struct {
 	const char *config, *from;
 	uint32_t timeout_ms; /* 0: the resource's own */
 	bool extend;	     /* progress extends even that timeout */
+	bool unmanaged;	     /* the caller has taken Zimbra out of the daemon's control */
 	bool json;
 	int exit_code;
 	struct driver_context context;
@@ -239,7 +240,8 @@ static int act_on_all(int action, const struct resource_config *first, unsigned 
 		int code_before = run.exit_code;
 
 		run.context.resource = first + (action == OPERATION_STOP ? count - 1 - i : i);
-		if (only_reads(action)) {
+		if (only_reads(action) || (run.unmanaged && action == OPERATION_STOP &&
+					   run.context.resource->type == RESOURCE_ZIMBRA)) {
 			act(action);
 			continue;
 		}
@@ -281,6 +283,9 @@ static bool take_option(int option)
 		break;
 	case 'e':
 		run.extend = true;
+		break;
+	case 'o':
+		run.unmanaged = true;
 		break;
 	case 'j':
 		run.json = true;
@@ -348,21 +353,15 @@ static int act_on_service(int action, const char *service_name, const char *reso
 
 int resource_by_hand(int argc, char **argv)
 {
-	static const struct option options[] = {{"config", 1, NULL, 'c'},
-						{"from", 1, NULL, 'f'},
-						{"node", 1, NULL, 'n'},
-						{"run-dir", 1, NULL, 'r'},
-						{"timeout", 1, NULL, 't'},
-						{"json", 0, NULL, 'j'},
-						{"peer-fenced", 0, NULL, 'p'},
-						{"peer-macs", 1, NULL, 'm'},
-						{"flush", 0, NULL, 'w'},
-						{"active", 0, NULL, 'a'},
-						{"cgroup", 1, NULL, 'g'},
-						{"number", 1, NULL, 'u'},
-						{"extend", 0, NULL, 'e'},
-						{"help", 0, NULL, 'h'},
-						{0}};
+	static const struct option options[] = {
+		{"config", 1, NULL, 'c'},      {"from", 1, NULL, 'f'},
+		{"node", 1, NULL, 'n'},	       {"run-dir", 1, NULL, 'r'},
+		{"timeout", 1, NULL, 't'},     {"json", 0, NULL, 'j'},
+		{"peer-fenced", 0, NULL, 'p'}, {"peer-macs", 1, NULL, 'm'},
+		{"flush", 0, NULL, 'w'},       {"active", 0, NULL, 'a'},
+		{"cgroup", 1, NULL, 'g'},      {"number", 1, NULL, 'u'},
+		{"extend", 0, NULL, 'e'},      {"unmanaged", 0, NULL, 'o'},
+		{"help", 0, NULL, 'h'},	       {0}};
 	static char host[CONFIG_NAME_SIZE];
 	int option, action;
 

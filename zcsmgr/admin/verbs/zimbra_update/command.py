@@ -4,7 +4,7 @@ import argparse
 import re
 import shlex
 from contextlib import contextmanager, suppress
-from typing import Iterator, List, Optional
+from typing import Dict, Iterator, List, Optional
 
 from base import ssh
 from base.changes import SLOW_COMMAND_S
@@ -13,7 +13,7 @@ from base.host import LONG_S, Host
 from base.outcome import Failure, Interrupted, Refusal, UsageError
 from base.units import matching
 from node import cluster, network, peers, private_mounts
-from verbs.zimbra_update import contents, database, history, localconfig, prepare
+from verbs.zimbra_update import contents, database, history, localconfig, prepare, saved, undo
 from verbs.zimbra_update.installer import UNFINISHED, Installer
 from verbs.zimbra_update.packages import Packages
 from verbs.zimbra_update.service import Service
@@ -24,6 +24,7 @@ LOGROTATE = "/etc/logrotate.d/zimbra"
 QUERY_LOCK = "/run/zcsmgr-packages.lock"  # host_packages.c says why
 # Zimbra's installer kills processes by their user, and the service may fail over to this node meanwhile.
 OWN_PROCESSES = ["flock", "--wait", "60", QUERY_LOCK, "unshare", "--pid", "--fork", "--mount-proc"]
+WAY_BACK = "`zcsmgr zimbra-update --undo` puts the earlier programs back"
 ADDED, HIDDEN = " # zcsmgr zimbra-update", "#zcsmgr zimbra-update: "  # in /etc/hosts
 
 
@@ -32,10 +33,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--package", action="append", default=[],
                         type=lambda text: matching(text, r"\w[\w.+-]*", "the name of a package"))
     parser.add_argument("--login", type=ssh.parse_user)
+    parser.add_argument("--undo", action="store_true")
     parser.add_argument("--yes", action="store_true")
 
 
 def check_options(options: argparse.Namespace) -> None:
+    if options.undo and (options.installer or options.package or options.command):
+        raise UsageError("--undo takes no installer and no package")
     if options.command and not options.installer:
         raise UsageError("the options after -- are for Zimbra's installer. Give its directory before them")
 
@@ -119,7 +123,7 @@ class Update:
             peer.run("crontab", "-u", zimbra.USER, "-", stdin=host.run("crontab", "-u", zimbra.USER, "-l"))
 
     @contextmanager
-    def _handed_back_if_unchanged(self, record: contents.Record) -> Iterator[None]:
+    def _handed_back_if_unchanged(self, record: contents.Record, copy: saved.Copy) -> Iterator[None]:
         """After a signal a package manager may still be running, unless the installer was only asking."""
         before, sessions = record.fingerprint(), history.text(self._host)
         try:
@@ -129,6 +133,8 @@ class Update:
             if (was_asking or not isinstance(failure, Interrupted)) and record.fingerprint() == before:
                 record.save()
                 if not self._service.state["until"]:
+                    if copy.is_new:
+                        copy.discard()
                     self._service.hand_back()
             raise
 
@@ -152,19 +158,37 @@ class Update:
             installer.run_on_replica(packages, record)
         packages.install(self._options.package)
 
+    def _keep_copy(self, record: contents.Record, offered: Dict[str, str]) -> saved.Copy:
+        """offered: the versions that this run will install, as far as they are known."""
+        found = saved.newest(self._host)
+        if found and "plan" in found.state:
+            raise Refusal("an undo was interrupted. Finish it with `zcsmgr zimbra-update --undo`")
+        if not self._installer:
+            record.require_newer_than_undone(offered, self._options.package)
+        copy = saved.Copy(self._host, saved.OPEN)
+        if not copy.state and (self._installer or offered != record.versions):
+            copy.make(self._console, record)
+        return copy
+
     def _change_replica(self, packages: Packages) -> contents.Record:
         host, service, archives = self._host, self._service, None
         contents.remember_own_files(host)
-        if not self._installer and not packages.is_unfinished():
+        if not self._installer and (not packages.is_unfinished() or host.exists(contents.UNDONE)):
             archives = packages.download(self._options.package)
-        # Making a missing record takes a while, so that also happens while failover still works.
-        early = None if service.is_out_of_control else contents.Record(host)
-        if early and cluster.service(host, service.name)["epoch"] != service.state["epoch"]:
-            raise Refusal(f"{service.name} has moved meanwhile. Repeat the command")
-        service.take_out_of_control()
-        record = early or contents.Record(host)
+        offered = {**zimbra.known_packages(host), **history.versions_in("\n".join(archives or []))}
+        if service.is_out_of_control:
+            service.take_out_of_control()  # The replica may not be mounted here yet.
+        # A missing record and the copy take a while, so they are made while failover still works.
+        record = contents.Record(host)
         record.expect(database.files(host))
-        with self._handed_back_if_unchanged(record):
+        copy = self._keep_copy(record, offered)
+        if not service.is_out_of_control:
+            if cluster.service(host, service.name)["epoch"] != service.state["epoch"]:
+                raise Refusal(f"{service.name} has moved meanwhile. Repeat the command")
+            service.take_out_of_control()
+        if copy.state:
+            copy.save(new={**copy.state["new"], **offered})
+        with self._handed_back_if_unchanged(record, copy):
             if self._installer:
                 self._upgrade(packages, record, self._installer)
             else:
@@ -172,6 +196,8 @@ class Update:
         localconfig.preserve(host)
         zimbra.disable_boot_service(host).apply()
         record.finish()
+        if not record.left_out():
+            copy.close(self._console, record.versions)
         return record
 
     def update_active(self) -> str:
@@ -183,10 +209,14 @@ class Update:
             with packages.released():
                 left_out = self._change_replica(packages).left_out()
         except Failure as failure:
-            state = ("Until it succeeds, zcsmgr neither monitors Zimbra nor starts it on another node"
-                     if self._service.is_out_of_control else "Zimbra is unchanged, and failover stays on")
+            state = (f"Until it succeeds, zcsmgr neither monitors Zimbra nor starts it on another node. To "
+                     f"give up, {WAY_BACK}" if self._service.is_out_of_control else
+                     "Zimbra is unchanged, and failover stays on")
             raise type(failure)(f"{failure}. {state}", failure.code) from None
-        self._service.hand_back()
+        try:
+            self._service.hand_back()
+        except Failure as failure:
+            raise type(failure)(f"{failure}. If the update is the cause, {WAY_BACK}", failure.code) from None
         # The update may have reset the settings that protect mail.
         host.run(zimbra.helper_program("zimbra-enable-sync"), timeout_s=LONG_S)
         if self._installer:
@@ -200,10 +230,10 @@ class Update:
             return "No new patch was found. The replicated disk has this node's packages."
         name = shlex.quote(self._service.name)
         return (f"Zimbra is patched. The patch takes effect with `zcsmgr move {name}`, "
-                "or with any other move or restart.")
+                f"or with any other move or restart. If Zimbra fails then, {WAY_BACK}.")
 
 
-def run(options: argparse.Namespace, console: Console, host: Host) -> str:
+def _update(options: argparse.Namespace, console: Console, host: Host) -> str:
     installer = Installer(host, options.installer, options.command) if options.installer else None
     host.lock()
     _restore_hosts(host)
@@ -213,8 +243,14 @@ def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     if not installer and not zimbra.known_packages(host):
         raise Refusal(f"Zimbra's packages are not installed on {host.name}")
     update = Update(options, console, host, installer)
+    return update.update_active() if update.takes_replica() else update.update_standby()
+
+
+def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     try:
-        return update.update_active() if update.takes_replica() else update.update_standby()
+        return undo.run(options, console, host) if options.undo else _update(options, console, host)
+    except OSError as error:
+        raise Failure(f"{error}. Fix the cause, and repeat the command") from None
     finally:
         with suppress(Failure):
             cluster.ask(host, "check")  # renews the problems that the status shows

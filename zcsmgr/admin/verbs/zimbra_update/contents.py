@@ -23,6 +23,8 @@ from zimbra import zimbra
 from zimbra.zimbra import HOME
 
 VERSIONS, FILES = f"{HOME}/.zcsmgr-packages", f"{HOME}/.zcsmgr-files"
+# As VERSIONS, for the packages that an undone update had changed; "" for one that it had removed.
+UNDONE = f"{HOME}/.zcsmgr-undone"
 # As FILES, for the packages that this node has had since it last updated the replica.
 FORMER_FILES = f"{DIRECTORY}/zimbra-files.json"
 FORMER_VERSIONS = f"{DIRECTORY}/zimbra-packages.json"  # A standby of 0.4.0 wrote this in place of VERSIONS.
@@ -97,9 +99,27 @@ class Record:
                           "replicated disk, or was interrupted. Give the command the directory of the "
                           "installer", "INSTALLER_NEEDED")
 
-    def save(self, is_installing: bool = False) -> None:
-        write(self._host, VERSIONS, {**self.versions, CORE: INSTALLING} if is_installing else self.versions)
-        write(self._host, FILES, self._files)
+    def require_newer_than_undone(self, offered: Dict[str, str], wanted: List[str]) -> None:
+        """offered: the versions that an update would install. wanted: the packages of --package."""
+        undone = {name: version for name, version in read(self._host, UNDONE, str).items() if version}
+        again = [name for name in undone if offered.get(name) == undone[name] != self.versions.get(name)]
+        deciding = [name for name in undone if name.endswith("-patch")] or undone
+        has_newer = any(offered.get(name) not in (None, undone[name], self.versions.get(name))
+                        for name in deciding)
+        if again and not has_newer and not set(again).intersection(wanted):
+            name = max(again, key=lambda one: (one in deciding, one))
+            raise Refusal(f"the update to {name} {undone[name]} was undone, and no newer patch was found. "
+                          f"Add --package {name} to install it again", "UPDATE_UNDONE")
+
+    def save(self, is_installing: bool = False, directory: str = HOME) -> None:
+        versions = {**self.versions, CORE: INSTALLING} if is_installing else self.versions
+        write(self._host, VERSIONS.replace(HOME, directory), versions)
+        write(self._host, FILES.replace(HOME, directory), self._files)
+
+    def roots(self) -> Set[str]:
+        """The entries of HOME that the packages have."""
+        return {path[len(HOME):].split("/")[1] for path in _paths(self._files, self._files)
+                if program_files.is_program(path)}
 
     def expect(self, files: Files) -> None:
         self._files = _merged(self._files, files)

@@ -75,6 +75,7 @@ class Packages:
     def download(self, more: List[str]) -> List[str]:
         """Fetches what patch() needs, and returns the archives."""
         if self._has_dpkg:
+            self._host.run("dpkg", "--set-selections")  # replays dpkg's journal, and runs no script
             self.run("apt-get update")
         self.patch(more, " --download-only" if self._has_dpkg else " --downloadonly --refresh")
         return self._host.matches(f"{CACHE}/zimbra-*")

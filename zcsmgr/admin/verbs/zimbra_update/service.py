@@ -5,7 +5,7 @@ from base.host import Host
 from base.outcome import Refusal
 from node import cluster
 from node.cluster import Json
-from zimbra.zimbra import HOME
+from zimbra.zimbra import HOME, helper_program
 
 
 class Service:
@@ -14,8 +14,8 @@ class Service:
     def __init__(self, console: Console, host: Host) -> None:
         self._console, self._host = console, host
         status = cluster.status(host)
-        self.node = status["node"]
-        self.all_layouts = cluster.layout(host, status["config"]["path"], self.node)["services"]
+        self.node, self._config = status["node"], status["config"]["path"]
+        self.all_layouts = cluster.layout(host, self._config, self.node)["services"]
         self.layout = cluster.choose(self.all_layouts, None, "zimbra", self.node)
         self.name = self.layout["name"]
         self.peers = [node for node in self.layout["nodes"] if node != self.node]
@@ -31,6 +31,13 @@ class Service:
         below: Json = stack[[one["type"] for one in stack].index("zimbra") - 1]
         cluster.command(self._host, "start", self.name, "--until", below["name"], "--on", self.node)
         self.is_out_of_control = True
+
+    def stop(self) -> None:
+        """Needs take_out_of_control(). `zcsmgr stop` would also unmount the replica and demote DRBD."""
+        resource = cluster.resources([self.layout], "zimbra")[0]["name"]
+        with self._console.busy("Stopping Zimbra"):
+            self._host.run(helper_program("zcsmgr-resource"), "stop", self.name, resource, "--unmanaged",
+                           "--config", self._config, "--node", self.node, timeout_s=cluster.COMMAND_S)
 
     def hand_back(self) -> None:
         with self._console.busy("zcsmgr is taking control of Zimbra again"):
