@@ -12,6 +12,8 @@ from node import network
 
 HANDSHAKES = 30  # so that not all of them meet a busy processor
 MAIL_PORTS = (25, 110, 143, 443, 465, 587, 993, 995, 7071)
+# For Zimbra's other servers: LDAP, LMTP, the route lookup, SMTP AUTH, and the mail store behind a proxy.
+SERVER_PORTS = (389, 636, 7025, 7072, 7073, 7110, 7143, 7993, 7995, 8080, 8443)
 # What the clients of a new service need at least.
 SERVICE_PORTS = {"zimbra": (25, 443, 587, 993), "mail": (25, 143), "postgresql": (5432,), "nfs": (2049,)}
 
@@ -97,9 +99,10 @@ def check(review: Review, sender: Host, target: Host, ports: Sequence[Port]) -> 
                         + advice(target, found))
 
 
-def served(client: Host, address: str) -> List[int]:
+def served(client: Host, address: str, has_other_servers: bool) -> List[int]:
     """The mail ports that a running server has open."""
-    ports = [Port("tcp", address, number) for number in MAIL_PORTS]
+    numbers = MAIL_PORTS + SERVER_PORTS if has_other_servers else MAIL_PORTS
+    ports = [Port("tcp", address, number) for number in numbers]
     failed = unanswered(client, ports)
     return [port.number for port in ports if port not in failed]
 

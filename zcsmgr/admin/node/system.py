@@ -168,10 +168,10 @@ def check_alike(review: Review, here: Host, peer: Host) -> None:
                         "Synchronize both by NTP")
 
 
-def check_smtp_port(review: Review, host: Host) -> None:
+def check_smtp_port(review: Review, host: Host, alternative: str = "") -> None:
     if SMTP_PORT in network.listening_ports(host):
         review.obstacle("port", host, "another mail server listens on port 25, which Zimbra needs. Find it "
-                        "with `ss -ltnp sport = :25`, and remove its package")
+                        f"with `ss -ltnp sport = :25`, and remove its package. {alternative}".rstrip(". "))
 
 
 def check_fstab(review: Review, host: Host, directory: str) -> None:

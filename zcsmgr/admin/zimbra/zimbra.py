@@ -12,7 +12,7 @@ from base.host import LONG_S, Host, absolute, lies_in, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
 from base.review import Review
-from node import cluster, daemon, disks, filesystems, system, systemd
+from node import cluster, daemon, disks, filesystems, systemd
 from node.accounts import Accounts
 from node.replica import HAS_DATA
 from zimbra import installer_state
@@ -185,7 +185,6 @@ def _check_package_files(review: Review, host: Host) -> None:
 
 
 def check_standby(review: Review, host: Host) -> None:
-    system.check_smtp_port(review, host)
     with review.collecting("data", host):
         _require_no_mail(host)
         _check_package_files(review, host)  # Its advice is only for a machine without mail.

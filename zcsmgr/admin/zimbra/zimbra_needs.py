@@ -15,6 +15,8 @@ from zimbra import zimbra
 STORE_SIZE, TMP_SIZE = 5 * GIB, 100 * MIB  # free, as install.sh demands
 STORE_DISK_SIZE = 6 * GIB  # leaves STORE_SIZE after ext4's own structures and reserve
 STORE, MTA = "zimbra-store", "zimbra-mta"
+# Setup cannot know which packages the administrator will choose in the installer.
+WITHOUT_MTA = "For a server without Zimbra's MTA, install Zimbra by hand instead, and then use --adopt"
 
 
 def _free(host: Host, path: str) -> int:
@@ -62,6 +64,12 @@ def offered(installer: str) -> List[str]:
     """The larger parts that a release would install. Without the release they are unknown."""
     return [name for name in (STORE, MTA)
             if installer and glob.glob(f"{glob.escape(installer)}/packages/{name}[-_][0-9]*")]
+
+
+def may_have_mta(node: Host) -> bool:
+    """By the packages, which a standby has too."""
+    installed = zimbra.packages(node)
+    return MTA in installed or STORE not in installed
 
 
 def check(review: Review, host: Host, wanted: Collection[str], disk_size: Optional[int] = None) -> None:

@@ -57,7 +57,8 @@ class Machine:
             job.review.obstacle("firewall", job.new, f"it cannot reach the quorum server {server} at TCP "
                                 f"{number or corosync.QNETD_PORT}. Check its routes, and both firewalls")
         for vip in self._vips if wanted else []:
-            ports.note_clients(job.review, job.here, job.new, wanted[0].address, ports.served(job.new, vip))
+            served = ports.served(job.new, vip, has_other_servers=not zimbra_needs.may_have_mta(job.here))
+            ports.note_clients(job.review, job.here, job.new, wanted[0].address, served)
 
     def _change_fence_device(self) -> None:
         job, path = self._job, self._job.options.password_file
@@ -87,6 +88,8 @@ class Machine:
     def _check_services(self) -> None:
         job = self._job
         if self._has_zimbra:
+            if zimbra_needs.may_have_mta(job.here):
+                system.check_smtp_port(job.review, job.new)
             zimbra.check_standby(job.review, job.new)
             zimbra.check_installer(job.review, job.here, job.options.installer or "")
             zimbra_needs.check(job.review, job.new, list(zimbra.packages(job.here)))

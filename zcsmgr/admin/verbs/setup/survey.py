@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Looks for obstacles on both machines. A repeated run skips the checks that its own work would fail."""
+from typing import Sequence
+
 from base.host import Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, query, replica, system
 from verbs.setup import dns, examples, files, generated, limits, sites
-from verbs.setup.adopt import adopt_survey
+from verbs.setup.adopt import adopt_survey, other_servers
 from verbs.setup.spec import IN_PLACE, Node, Pair
 from zimbra import zimbra, zimbra_needs
 
@@ -88,7 +90,9 @@ def _tune_drbd(pair: Pair) -> None:
 
 def _check_ports(pair: Pair) -> None:
     spec = pair.spec
-    service_ports = ports.served(pair.peer, spec.vip) if spec.adoption else ports.SERVICE_PORTS[spec.service]
+    service_ports: Sequence[int] = ports.SERVICE_PORTS[spec.service]
+    if spec.adoption:
+        service_ports = ports.served(pair.peer, spec.vip, has_other_servers=other_servers.check(pair))
     for (sender, source), (host, node) in zip(reversed(pair.members), pair.members):
         links = [(node.address, source.address), (node.link_address, source.link_address)]
         ports.check(pair.review, sender, host, [
@@ -130,6 +134,8 @@ def _check_service(pair: Pair) -> None:
     if pair.spec.service != "zimbra":
         examples.check(pair)
         return
+    if not pair.spec.checks or "smtp" in pair.spec.checks:
+        system.check_smtp_port(pair.review, pair.peer, "" if pair.spec.adoption else zimbra_needs.WITHOUT_MTA)
     zimbra.check_standby(pair.review, pair.peer)
     if pair.spec.adoption:
         return
@@ -137,7 +143,7 @@ def _check_service(pair: Pair) -> None:
         pair.review.obstacle("data", pair.here, f"{zimbra.HOME} is mounted or not empty. To make this "
                              "server's Zimbra highly available, add --adopt")
     else:
-        system.check_smtp_port(pair.review, pair.here)
+        system.check_smtp_port(pair.review, pair.here, zimbra_needs.WITHOUT_MTA)
 
 
 def _check_before_first_change(pair: Pair) -> None:

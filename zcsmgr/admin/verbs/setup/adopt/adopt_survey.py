@@ -20,11 +20,13 @@ from verbs.setup import files
 from verbs.setup.adopt import mail_copy, plain_server
 from verbs.setup.adopt.cutover import HANDED_OVER, is_still_serving
 from verbs.setup.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
-from zimbra import zimbra_needs
-from zimbra.zimbra import HOME, as_user, data_findings
+from zimbra import roles, zimbra_needs
+from zimbra.zimbra import HOME, data_findings
 
 CHECKED_PORTS = {"smtp": {25}, "lmtp": {7025}, "imap": {143, 7143}, "ldap": {389}, "mysql": {7306},
                  "https": {443, 8443}}
+ROLE_CHECKS = {"mta": {"smtp"}, "ldap": {"ldap"}, "proxy": {"imap", "https"},
+               "mailbox": {"lmtp", "imap", "mysql", "https"}}
 BOOT_OPTIONS = re.compile(r"defaults|(no)?auto|nofail|_netdev|x-.*|comment=.*")
 SHELLS = ("bash", "sh", "dash", "zsh", "fish", "less", "tail", "vi", "vim", "nano")
 COPY_HEADROOM = 1.2  # for ext4's own structures, and for mail that arrives meanwhile
@@ -69,18 +71,20 @@ def _detect_by_copy(pair: Pair, options: argparse.Namespace) -> None:
 
 def _detect_server(pair: Pair, options: argparse.Namespace) -> None:
     spec, here = pair.spec, pair.here
-    name = re.search(r'<key name="zimbra_server_hostname">\s*<value>([\w.-]+)<',
-                     here.attempt(*as_user("cat", f"{HOME}/conf/localconfig.xml")).output)
-    spec.name = name[1].lower() if name else ""
+    is_running = plain_server.is_running(here)  # first, since zmcontrol then renews its list of the roles
+    server = roles.read(here)
+    spec.name = server.name
     if spec.name and options.name not in (None, spec.name):
         raise Refusal(f"Zimbra calls itself {spec.name}, which becomes the service's name. Remove --name")
     ports = network.listening_ports(here)
-    checks = [check for check, wanted in CHECKED_PORTS.items() if wanted & ports]
-    if not checks or not plain_server.is_running(here):
+    # An open port counts only for a role, since the system may have a mail server of its own.
+    offered = {check for role in server.roles for check in ROLE_CHECKS.get(role, ())} or set(CHECKED_PORTS)
+    checks = [check for check, wanted in CHECKED_PORTS.items() if check in offered and wanted & ports]
+    if not checks or not is_running:
         raise Refusal("Zimbra is not running completely. Repair it first; see `zmcontrol status`")
     if len(checks) < len(CHECKED_PORTS):
         spec.checks = checks
-        pair.review.note("Nothing listens for "
+        pair.review.note("This Zimbra server does not serve "
                          f"{', '.join(one for one in CHECKED_PORTS if one not in checks)}, so zcsmgr will "
                          "not check that.")
 
