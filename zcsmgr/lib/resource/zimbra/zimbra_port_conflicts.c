@@ -7,6 +7,7 @@
 #include "mount_users_process.h"
 #include "proc.h"
 #include "text.h"
+#include "zimbra_mta.h"
 #include "zimbra_validate.h"
 
 #include <stdbool.h>
@@ -189,8 +190,7 @@ static void report_owners(struct driver_report *report, struct listeners *listen
 void zimbra_port_conflicts_validate(const struct zimbra_config *zimbra,
 				    struct driver_report *report)
 {
-	/* The roles are on the replicated disk, so here only the setting `checks` can tell. */
-	struct listeners listeners = {.has_mta = zimbra->checks[ZIMBRA_CHECK_SMTP]};
+	struct listeners listeners = {.has_mta = zimbra_mta_is_expected(zimbra)};
 
 	health_listeners_each(false, add_listener, &listeners);
 	if (listeners.count == 0) {
