@@ -65,8 +65,8 @@ class Helper:
         if request["verb"] == "open":
             self._open(request)
         elif not self._count:
-            self._count = Count(self._address, self._user, self._password, request["vips"], self._console,
-                                self._pause)
+            self._count = Count(self._address, self._user, self._password, request["vips"], request["lmtp"],
+                                self._console, self._pause)
             if not self._count.mailbox.has_tls:
                 self._console.paragraph("IMAP offers no TLS, so the password is sent in clear.")
             self._count.round_trip(self._deadline(ROUND_TRIP_S))

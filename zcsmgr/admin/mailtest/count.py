@@ -21,12 +21,12 @@ LISTED = 20
 
 
 class Count:
-    def __init__(self, address: str, user: str, password: str, vips: List[str], console: Console,
-                 pause: Callable[[float], None]) -> None:
+    def __init__(self, address: str, user: str, password: str, vips: List[str], by_lmtp: bool,
+                 console: Console, pause: Callable[[float], None]) -> None:
         """pause(seconds) raises an exception if the test is interrupted."""
         self.series = Series(address)
         self.mailbox = Mailbox(self.series, vips, user, password)
-        self.sender = Sender(self.series, vips)
+        self.sender = Sender(self.series, vips, by_lmtp)
         self.began = time.time()
         self.pause = pause
         self.has_mails = False  # The server may have test mails.
@@ -73,7 +73,8 @@ class Count:
         Returns Queue.waiting()."""
         last_state, quiet_since = None, 0.0
         while True:
-            queued = queue.waiting()  # first, so that a mail that leaves the queue is seen by the scan
+            # First, so that a mail that leaves the queue is seen by the scan.
+            queued = 0 if self.sender.by_lmtp else queue.waiting()
             was_read = self._scan(deadline)
             missing, now = len(self._missing()), time.monotonic()
             state = (was_read, len(self.mailbox.copies), queued)
@@ -102,7 +103,7 @@ class Count:
         try:
             self.mailbox.skip_old_mails()
             if not self.sender.send():
-                raise Refusal(f"{self._vip} port 25 did not accept a mail for {address} "
+                raise Refusal(f"{self._vip} port {self.sender.port} did not accept a mail for {address} "
                               f"({self.sender.error}). Check --mailbox", "MAILBOX_UNUSABLE")
             self.has_mails = True
             self.sender.hang_up()
@@ -128,7 +129,7 @@ class Count:
         recent = [when for when in self.sender.acknowledged(self._first).values() if when >= now - WARM_UP_S]
         self._per_second = len(recent) / WARM_UP_S
         if self._per_second < 1:
-            raise Refusal(f"{self._vip} port 25 accepts less than one mail a second "
+            raise Refusal(f"{self._vip} port {self.sender.port} accepts less than one mail a second "
                           f"({self.sender.error or 'it is too slow'}), so a loss might not show. Exempt this "
                           "node from rate limits, or test when the server is less busy", "MAILBOX_UNUSABLE")
 
@@ -137,7 +138,7 @@ class Count:
         self.sender.stop()
         self.mailbox.forget()
         while not self.sender.send() and time.monotonic() < deadline:
-            self._console.progress(f"Waiting for SMTP ({self.sender.error[:50]})")
+            self._console.progress(f"Waiting for port {self.sender.port} ({self.sender.error[:50]})")
             self.pause(POLL_S)
         self.sender.hang_up()
         queued = self._await_all(queue, deadline)
@@ -171,7 +172,8 @@ class Count:
             problems.append(f"{result['queued']} {of_all} are still queued, and may arrive later. "
                             "`postqueue -p` shows why")
         if self.sender.error:
-            problems.append(f"port 25 accepts no mail ({self.sender.error}); check the server")
+            problems.append(f"port {self.sender.port} accepts no mail ({self.sender.error}); "
+                            "check the server")
         return ". ".join(problems)
 
     def clean_up(self, deadline: float) -> None:

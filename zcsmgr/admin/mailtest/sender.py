@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Sends the test mails by SMTP, and keeps the numbers of those that were acknowledged."""
+"""Sends the test mails by SMTP or LMTP, and keeps the numbers of those that were acknowledged."""
 import smtplib
 import socket
 import threading
@@ -11,7 +11,7 @@ from mailtest.imap import unverified_tls
 from mailtest.series import Series
 from mailtest.sites import serving
 
-PORT = 25
+SMTP_PORT, LMTP_PORT = 25, 7025
 ANSWER_S = 15  # postscreen lets a new client wait for 6 s
 FAST_S = 0.1  # between mails. Zimbra's default settings lose up to the last second
 SLOW_S = 1.0  # after the interruption, when more mails would only lengthen the queue
@@ -29,8 +29,15 @@ def describe(error: OSError) -> str:
     return error.strerror or str(error)
 
 
+class Lmtp(smtplib.SMTP):
+    """smtplib.LMTP has no timeout before Python 3.9."""
+    ehlo_msg = "lhlo"
+
+
 class Sender:
-    def __init__(self, series: Series, vips: List[str]) -> None:
+    def __init__(self, series: Series, vips: List[str], by_lmtp: bool = False) -> None:
+        """by_lmtp: straight to Zimbra's mail store, so that no mail is queued."""
+        self.by_lmtp, self.port = by_lmtp, LMTP_PORT if by_lmtp else SMTP_PORT
         self.error = ""  # why the last mail was not acknowledged; empty: it was
         self.last_number = 0
         self._series, self._vips = series, vips
@@ -47,7 +54,8 @@ class Sender:
         return {number: when for number, when in self._acknowledged.copy().items() if number >= first}
 
     def _connect(self) -> smtplib.SMTP:
-        smtp = self._smtp = smtplib.SMTP(serving(self._vips, PORT), PORT, self._greeting, ANSWER_S)
+        client = Lmtp if self.by_lmtp else smtplib.SMTP
+        smtp = self._smtp = client(serving(self._vips, self.port), self.port, self._greeting, ANSWER_S)
         if self._needs_tls:
             smtp.starttls(context=unverified_tls())
         return smtp

@@ -166,6 +166,7 @@ enum cli_exit crash_test_conclude(const struct test *test, enum cli_exit result,
 enum cli_exit crash_test_prepare_clients(struct test *test)
 {
 	char problem[PORTS_PROBLEM_SIZE];
+	bool by_lmtp = false;
 	const json_t *service;
 	size_t i;
 
@@ -174,9 +175,11 @@ enum cli_exit crash_test_prepare_clients(struct test *test)
 		if (!ports_check_before(&test->ports[i], test->node, problem))
 			return client_fail(test->options, CLI_REFUSED, "PORT_UNREACHABLE", "%s",
 					   problem);
-		mail_outage_prepare(&test->mail[i], service);
+		mail_outage_prepare(&test->mail[i], service, ports_have_only_lmtp(&test->ports[i]));
+		if (field_is(service, "name", field_text(test->service, "name")))
+			by_lmtp = ports_have_only_lmtp(&test->ports[i]);
 	}
-	return mail_count_prepare(test->count, test->service);
+	return mail_count_prepare(test->count, test->service, by_lmtp);
 }
 
 void crash_test_watch_clients(struct test *test)

@@ -108,7 +108,7 @@ enum cli_exit mail_count_open(struct mail_count *count, const struct cli_options
 					  (double)options->timeout_ms / 1000));
 }
 
-enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service)
+enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service, bool by_lmtp)
 {
 	const struct vips vips = vips_of_sites(service);
 	json_t *list;
@@ -124,7 +124,8 @@ enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service
 	list = json_array();
 	for (unsigned i = 0; i < vips.count; i++)
 		json_array_append_new(list, json_string(vips.of[i]));
-	return carry_out(count, json_pack("{s:s, s:o}", "verb", "prepare", "vips", list));
+	return carry_out(count, json_pack("{s:s, s:o, s:b}", "verb", "prepare", "vips", list,
+					  "lmtp", by_lmtp));
 }
 
 enum cli_exit mail_count_begin(struct mail_count *count)

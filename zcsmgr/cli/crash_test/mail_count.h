@@ -5,7 +5,7 @@
  *
  * It gets one JSON object a line, with a "verb":
  *   open ("timeout_s")              reads the password file
- *   prepare ("vips")                one mail makes the round trip
+ *   prepare ("vips", "lmtp")        one mail makes the round trip
  *   start                           mails are sent from now on
  *   count ("postqueue", "user")     stops sending; the answer has "mail", as in docs/json.md
  *   end                             has no answer
@@ -32,8 +32,8 @@ enum { MAIL_COUNT_PROBLEM_SIZE = 768 };
 
 /* Starts the helper, and then calls client_leave_directory(). These three print their errors. */
 enum cli_exit mail_count_open(struct mail_count *count, const struct cli_options *options);
-/* service is of the status. */
-enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service);
+/* service is of the status. by_lmtp: it has no MTA. */
+enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service, bool by_lmtp);
 /* Call just before the interruption. */
 enum cli_exit mail_count_begin(struct mail_count *count);
 

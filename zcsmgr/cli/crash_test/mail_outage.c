@@ -14,14 +14,14 @@ static const struct {
 
 /* ---- measuring ------------------------------------------------------------------------------ */
 
-void mail_outage_prepare(struct mail_outage *mail, const json_t *service)
+void mail_outage_prepare(struct mail_outage *mail, const json_t *service, bool by_lmtp)
 {
 	json_each(resource, json_object_get(service, "resources")) {
 		if (field_is(resource, "type", "zimbra"))
 			mail->start = json_string_value(json_object_get(resource, "start"));
 	}
 	if (mail->start)
-		mail_probe_prepare(&mail->probe, service);
+		mail_probe_prepare(&mail->probe, service, by_lmtp);
 }
 
 void mail_outage_begin(struct mail_outage *mail)

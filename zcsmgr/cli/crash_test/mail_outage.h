@@ -14,8 +14,9 @@ struct mail_outage {
 	struct mail_watch *watches[MAIL_PROTOCOLS];
 };
 
-/* Call while the service runs. service is of the status, and must outlive mail. */
-void mail_outage_prepare(struct mail_outage *mail, const json_t *service);
+/* Call while the service runs. service is of the status, and must outlive mail. by_lmtp: it
+ * has no MTA. */
+void mail_outage_prepare(struct mail_outage *mail, const json_t *service, bool by_lmtp);
 /* Call just before each interruption. */
 void mail_outage_begin(struct mail_outage *mail);
 /* Call when the service is active again. Waits up to patience_ms for protocols that are not back,

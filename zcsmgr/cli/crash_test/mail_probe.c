@@ -22,7 +22,7 @@ enum {
 static const struct dialogue {
 	const char *port, *greeting, *goodbye;
 } smtp = {"25", "\n220 ", "QUIT\r\n"}, imap = {"143", "\n* OK", "a LOGOUT\r\n"},
-  store = {"7143", "\n* OK", "a LOGOUT\r\n"};
+  lmtp = {"7025", "\n220 ", "QUIT\r\n"}, store = {"7143", "\n* OK", "a LOGOUT\r\n"};
 
 /* Returns a socket, or -1 with errno. */
 static int connect_to(const char *ip, const char *port)
@@ -109,17 +109,19 @@ int mail_probe_port(const char *ip, unsigned port, enum health_type type)
  * is down. -q keeps curl from reading a .curlrc, which may hold credentials. The certificate is not
  * verified, because it does not name the VIP.
  */
-static const char *web_problem(const char *ip)
+static const char *web_problem(const char *ip, bool at_store)
 {
-	char url[INET6_ADDRSTRLEN + 16], status[16] = "";
+	const char *port = at_store ? "8443" : "443";
+	char url[INET6_ADDRSTRLEN + 24], status[16] = "";
 	const char *const argv[] = {"curl",	      "-q", "-gks", "--noproxy", "*", "-o/dev/null",
 				    "-w%{http_code}", url,  NULL};
-	int fd = connect_to(ip, "443"), code;
+	int fd = connect_to(ip, port), code;
 
 	if (fd < 0)
 		return "port 443 was not reachable before the test";
 	close(fd);
-	snprintf(url, sizeof(url), strchr(ip, ':') ? "https://[%s]/" : "https://%s/", ip);
+	snprintf(url, sizeof(url), strchr(ip, ':') ? "https://[%s]:%s/" : "https://%s:%s/", ip,
+		 port);
 	code = program_read(argv, ANSWER_MS, status, sizeof(status));
 	if (code == PROGRAM_NOT_FOUND)
 		return "install curl on this node";
@@ -137,10 +139,10 @@ static bool sees_mailboxd(const struct mail_probe *probe)
 static bool mailboxd_answers(const struct mail_probe *probe, const char *ip)
 {
 	return (probe->store_greets && greets(ip, &store)) ||
-	       (!probe->problems[MAIL_WEB] && !web_problem(ip));
+	       (!probe->problems[MAIL_WEB] && !web_problem(ip, probe->at_store[MAIL_WEB]));
 }
 
-void mail_probe_prepare(struct mail_probe *probe, const json_t *service)
+void mail_probe_prepare(struct mail_probe *probe, const json_t *service, bool by_lmtp)
 {
 	const char *ip = probe->sites.of[0];
 
@@ -150,21 +152,32 @@ void mail_probe_prepare(struct mail_probe *probe, const json_t *service)
 			probe->problems[i] = "the service has no VIP";
 		return;
 	}
-	if (!greets(ip, &smtp))
+	probe->at_store[MAIL_SMTP] = by_lmtp;
+	if (!by_lmtp && !greets(ip, &smtp))
 		probe->problems[MAIL_SMTP] = "port 25 did not greet before the test";
-	if (!greets(ip, &imap))
-		probe->problems[MAIL_IMAP] = "port 143 did not greet before the test";
-	probe->problems[MAIL_WEB] = web_problem(ip);
 	probe->store_greets = greets(ip, &store);
+	if (!greets(ip, &imap)) {
+		probe->at_store[MAIL_IMAP] = probe->store_greets;
+		if (!probe->store_greets)
+			probe->problems[MAIL_IMAP] = "port 143 did not greet before the test";
+	}
+	probe->problems[MAIL_WEB] = web_problem(ip, false);
+	probe->at_store[MAIL_WEB] = probe->problems[MAIL_WEB] && !web_problem(ip, true);
+	if (probe->at_store[MAIL_WEB])
+		probe->problems[MAIL_WEB] = NULL;
 }
 
 static bool site_answers(const struct mail_probe *probe, const char *ip,
 			 enum mail_protocol protocol)
 {
+	bool at_store = probe->at_store[protocol];
+
 	if (protocol == MAIL_SMTP)
-		return greets(ip, &smtp);
+		return greets(ip, at_store ? &lmtp : &smtp);
 	if (protocol == MAIL_WEB)
-		return !web_problem(ip);
+		return !web_problem(ip, at_store);
+	if (at_store)
+		return greets(ip, &store);
 	return greets(ip, &imap) && (!sees_mailboxd(probe) || mailboxd_answers(probe, ip));
 }
 
@@ -180,6 +193,11 @@ bool mail_probe_answers(struct mail_probe *probe, enum mail_protocol protocol)
 
 const char *mail_probe_method(const struct mail_probe *probe, enum mail_protocol protocol)
 {
+	static const char *const at_store[MAIL_PROTOCOLS] = {
+		"LMTP greets at port 7025", "port 7143 greets", "port 8443 serves the page"};
+
+	if (probe->at_store[protocol])
+		return at_store[protocol];
 	if (protocol == MAIL_SMTP)
 		return "port 25 greets";
 	if (protocol == MAIL_WEB)

@@ -15,10 +15,11 @@ struct mail_probe {
 	unsigned site;			      /* the one that has answered last */
 	const char *problems[MAIL_PROTOCOLS]; /* why it cannot be measured; NULL: it can */
 	bool store_greets;		      /* mailboxd's own IMAP port is reachable */
+	bool at_store[MAIL_PROTOCOLS];	      /* measured at mailboxd's own port */
 };
 
-/* Finds out what the running service of the status answers. */
-void mail_probe_prepare(struct mail_probe *probe, const json_t *service);
+/* Finds out what the running service of the status answers. by_lmtp: it has no MTA. */
+void mail_probe_prepare(struct mail_probe *probe, const json_t *service, bool by_lmtp);
 
 /* Whether any site answers. Blocks for some seconds at most. */
 bool mail_probe_answers(struct mail_probe *probe, enum mail_protocol protocol);

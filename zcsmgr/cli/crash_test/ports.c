@@ -11,6 +11,7 @@
 #include "output.h"
 #include "text.h"
 #include "vips.h"
+#include "zimbra_mta.h"
 
 enum { BEFORE_MS = 3000, PAUSE_MS = 200 };
 
@@ -41,12 +42,15 @@ static void add(struct ports *ports, struct port port)
 /* Without explicit checks, the server's roles decide, which only the active node knows. */
 static void add_zimbra(struct ports *ports, const struct zimbra_config *zimbra)
 {
+	bool has_mta = !zimbra || zimbra_mta_is_expected(zimbra);
+
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
 		struct port port = zimbra_ports[i];
 
 		port.ip = "";
 		port.may_be_closed |= !zimbra || !zimbra->checks_set;
-		if (!zimbra || zimbra->checks[i])
+		port.may_be_hidden = !has_mta;
+		if (i == ZIMBRA_CHECK_SMTP ? has_mta : !zimbra || zimbra->checks[i])
 			add(ports, port);
 	}
 }
@@ -78,7 +82,25 @@ bool ports_have_smtp(const struct ports *ports)
 	return false;
 }
 
+static bool is_open(const struct ports *ports, enum zimbra_check check)
+{
+	array_each(port, ports->of, ports->count)
+		if (port->number == zimbra_ports[check].number && !port->is_closed)
+			return true;
+	return false;
+}
+
+bool ports_have_only_lmtp(const struct ports *ports)
+{
+	return is_open(ports, ZIMBRA_CHECK_LMTP) && !is_open(ports, ZIMBRA_CHECK_SMTP);
+}
+
 /* ---- probing -------------------------------------------------------------------------------- */
+
+static bool is_absent(const struct port *port, int error)
+{
+	return error == ECONNREFUSED || (port->may_be_hidden && error != 0 && error != EPROTO);
+}
 
 /* As mail_probe_port(). One VIP is enough, since a server may listen on only one. */
 static int probe_once(const struct vips *vips, const struct port *port)
@@ -92,7 +114,7 @@ static int probe_once(const struct vips *vips, const struct port *port)
 		if (*port->ip && strcmp(port->ip, vip) != 0)
 			continue;
 		error = mail_probe_port(vip, port->number, port->type);
-		if (error == ECONNREFUSED && port->fallback != 0)
+		if (is_absent(port, error) && port->fallback != 0)
 			error = mail_probe_port(vip, port->fallback, port->type);
 		if (error != ECONNREFUSED)
 			result = error;

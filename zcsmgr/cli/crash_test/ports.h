@@ -18,6 +18,7 @@ struct ports {
 		enum health_type type;
 		unsigned number;
 		unsigned fallback;  /* used if the first refuses connections; 0: none */
+		bool may_be_hidden; /* also if a firewall hides the first: the proxy is elsewhere */
 		const char *ip;	    /* empty: any VIP */
 		bool may_be_closed; /* the server may be absent, or listen only on loopback */
 		bool is_closed;	    /* and so it was before the test */
@@ -35,5 +36,7 @@ bool ports_check_after(const struct ports *ports, const char *node, uint64_t dea
 
 /* Whether the service accepts mail, as far as its checks show. */
 bool ports_have_smtp(const struct ports *ports);
+/* Whether it takes mail only at Zimbra's LMTP port. Call after ports_check_before(). */
+bool ports_have_only_lmtp(const struct ports *ports);
 
 #endif
