@@ -39,6 +39,8 @@ class MultiCluster(SnapshotCluster):
         super()._write_node(node)
         hosts = self.node_path(node, "etc", "upper", "hosts")
         write(hosts, read(hosts) + HOSTS)
+        write(self.node_path(node, "etc", "upper", "sudoers.d", "02_zimbra-store"),
+              "%zimbra ALL=NOPASSWD:/opt/zimbra/libexec/zmmailboxdmgr\n", 0o440)
 
     def restore(self) -> None:
         self.others.restore()

@@ -4,7 +4,7 @@ import re
 from typing import FrozenSet, List, NamedTuple
 
 from base.host import Host
-from zimbra.zimbra import HOME, as_user
+from zimbra.zimbra import HOME, USER, as_user
 
 LOCALCONFIG = "conf/localconfig.xml"
 SERVICES = "log/.zmcontrol.cache"  # Each `zmcontrol start` and `zmcontrol status` writes it.
@@ -46,7 +46,12 @@ def parse(localconfig: str, services: str = "") -> Server:
                   is_master or not masters or any(one.host in own for one in masters))
 
 
-def read(host: Host) -> Server:
+def read(host: Host, home: str = HOME, user: str = USER) -> Server:
     """On the node that has Zimbra's directory."""
-    texts = [host.attempt(*as_user("cat", f"{HOME}/{name}")).output for name in (LOCALCONFIG, SERVICES)]
-    return parse(*texts)
+    return parse(*(host.attempt(*as_user("cat", f"{home}/{name}", home=home, user=user)).output
+                   for name in (LOCALCONFIG, SERVICES)))
+
+
+def is_known_to_lack_ldap(host: Host, service: str) -> bool:
+    """Also on a standby: each node remembers the remote servers of a Zimbra without slapd (zimbra_ldap.h)."""
+    return bool(host.text(f"/var/lib/zcsmgr/ldap-urls-{service}"))

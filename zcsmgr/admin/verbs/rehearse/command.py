@@ -5,7 +5,7 @@ import json
 import os
 import subprocess
 import time
-from typing import List, Optional
+from typing import List, NoReturn, Optional
 
 from base.console import STDERR, Console
 from base.host import Host, absolute, lies_in
@@ -17,6 +17,7 @@ from node.cluster import Json
 from snapshot import coverage, schedule, volume
 from snapshot import run as runs
 from verbs.rehearse import container, inside
+from zimbra import roles
 
 UNTESTED = ["fencing", "promotion", "the VIP on the network", "the search index", "the license",
             "outside servers"]
@@ -54,6 +55,13 @@ def _require_restored(job: runs.Run, directory: str) -> None:
         if disks.number(job.host, resource["device"]) == f"{os.major(device)}:{os.minor(device)}" or \
                 lies_in(os.path.realpath(directory), [resource["directory"]]):
             raise Refusal(f"{directory} is on the file system of a service. Restore the backup elsewhere")
+
+
+def _refuse_remote_ldap(job: runs.Run) -> NoReturn:
+    unit = schedule.REHEARSAL.unit(job.name)
+    timer = f", and disable {unit}.timer on both nodes" if job.options.scheduled else ""
+    raise Refusal("this Zimbra server needs the LDAP master on another machine, which the isolated copy must "
+                  f"not reach. Test the standby with a planned move instead{timer}")
 
 
 def _mount_snapshot(job: runs.Run, source: volume.Source, snapshot: str, home: str) -> None:
@@ -118,6 +126,8 @@ def _rehearse(job: runs.Run) -> str:
     options, home = job.options, cluster.resources([job.service], "zimbra")[0]["directory"]
     account = read_account(options.mailbox, options.imap_user, options.password_file) \
         if options.mailbox else None
+    if roles.is_known_to_lack_ldap(job.host, job.name):
+        _refuse_remote_ldap(job)
     if job.is_active_node and not options.force:
         raise Refusal(f"{job.node} is the active node, and a second Zimbra could exhaust its memory. "
                       "Rehearse on the standby, or add --force")
@@ -143,6 +153,8 @@ def _rehearse(job: runs.Run) -> str:
                 _mount_snapshot(job, source, snapshot, home)
             else:
                 job.host.run("mount", "--bind", options.restored, container.DATA)
+            if not roles.parse(job.host.text(f"{container.DATA}/{roles.LOCALCONFIG}")).has_master:
+                _refuse_remote_ldap(job)
             report = _start_container(job, home, account, absent)
         finally:
             if source:

@@ -8,7 +8,6 @@ REPORT: "steps" ({"at_s", "text"}), "start_s", "untested", "stored_mail", and un
 and its "code"."""
 import json
 import os
-import smtplib
 import subprocess
 import time
 from contextlib import suppress
@@ -20,16 +19,16 @@ from base.host import LONG_S, Host, wait_until
 from base.outcome import Failure
 from mailtest.account import Account
 from mailtest.imap import LoginRefused, Mailbox, Unavailable
-from mailtest.sender import Sender, describe
+from mailtest.sender import Sender
 from mailtest.series import Series
 from node import cluster
 from node.cluster import Json
 from verbs.rehearse.stored_mail import StoredMail
+from zimbra import roles
 from zimbra.zimbra import as_user, helper_program
 
 JOB, REPORT = "/zcsmgr-rehearsal-job.json", "/zcsmgr-rehearsal-report.json"
 DELIVERY_S = 180.0
-LMTP_PORT = 7025
 
 
 class Rehearsal:
@@ -64,25 +63,23 @@ class Rehearsal:
             texts = [json.loads(line)["text"] for line in result.output.splitlines() if line.startswith("{")]
             raise Failure(f"{resource['name']}: {texts[-1] if texts else result.message}")
 
-    def _needs_name_server(self) -> bool:
+    def _why_not_by_postfix(self) -> str:
         home, user = self._zimbra["directory"], self._zimbra["user"]
+        enabled = roles.read(self._host, home, user).roles
+        if enabled and "mta" not in enabled:
+            return "is on another server"
         lookup = self._host.attempt(*as_user(f"{home}/common/sbin/postconf", "-h", "lmtp_host_lookup",
                                              home=home, user=user))
-        return lookup.code == 0 and "native" not in lookup.output
+        return "needs a name server" if lookup.code == 0 and "native" not in lookup.output else ""
 
     def _send(self, series: Series, vips: List[str]) -> None:
-        if not self._needs_name_server():
-            sender = Sender(series, vips)
-            if not sender.send():
-                raise Failure(f"port 25 did not accept a mail for {series.address}: {sender.error}")
-            sender.hang_up()
-            return
-        self.report["untested"] = ["delivery by Postfix, which needs a name server"]
-        try:
-            with smtplib.LMTP(vips[0], LMTP_PORT, self._job["node"]) as lmtp:
-                lmtp.sendmail("", [series.address], series.mail(1))
-        except OSError as error:
-            raise Failure(f"the mail store refused a mail for {series.address}: {describe(error)}") from None
+        reason = self._why_not_by_postfix()
+        if reason:
+            self.report["untested"] = [f"delivery by Postfix, which {reason}"]
+        sender = Sender(series, vips, by_lmtp=bool(reason))
+        if not sender.send():
+            raise Failure(f"port {sender.port} did not accept a mail for {series.address}: {sender.error}")
+        sender.hang_up()
 
     def _deliver_and_read(self, account: Account) -> None:
         series, vips = Series(account.address), [one["ip"] for one in self._addresses[:1]] or ["127.0.0.1"]
@@ -99,7 +96,9 @@ class Rehearsal:
                 raise Failure(f"a mail to {account.address} was accepted, but not delivered within "
                               f"{DELIVERY_S:.0f} s")
         except LoginRefused as error:
-            raise Failure(f"the IMAP login of {account.user} failed: {error}") from None
+            raise Failure(f"the IMAP login of {account.user} failed: {error}. Check the password. The copy "
+                          "cannot reach an outside directory, so use an account with a password in Zimbra's "
+                          "own LDAP") from None
         except Unavailable as error:
             raise Failure(f"IMAP failed: {error}") from None
         self._step("logged in; a new mail was delivered and read")
