@@ -1106,6 +1106,27 @@ static void it_says_what_becomes_of_what_runs_already(void **state)
 	assert_says("when it starts: drbd is down. ");
 }
 
+static void a_second_zimbra_on_a_node_is_an_error(void **state)
+{
+	static const char *const nodes[] = {"braavos", "astapor"};
+	char text[512];
+
+	(void)state;
+	driver.probe = probe_it;
+	for (unsigned shared = 0; shared < 2; shared++) {
+		snprintf(text, sizeof(text),
+			 "services = ( { name = \"zimbra\"; nodes = [ \"astapor\" ];\n"
+			 "  stack = ( { type = \"zimbra\"; } ); },\n"
+			 "  { name = \"second\"; nodes = [ \"%s\" ];\n"
+			 "  stack = ( { type = \"zimbra\"; directory = \"/opt/zimbra2\"; } ); } "
+			 ");\n",
+			 nodes[shared]);
+		write_file("zcsmgr.conf", text, 0600);
+		check_before_the_start(OUTCOME_DOWN, OUTCOME_DOWN);
+		assert_int_equal(strstr(said, "ERROR    second: a second Zimbra") != NULL, shared);
+	}
+}
+
 #define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -1153,6 +1174,7 @@ int main(void)
 		STORY(another_manager_of_the_same_resources_is_an_error),
 		STORY(another_manager_that_runs_is_an_error_though_it_does_not_start_at_boot),
 		STORY(it_says_what_becomes_of_what_runs_already),
+		STORY(a_second_zimbra_on_a_node_is_an_error),
 		STORY(the_hosts_whole_name_is_taken_if_the_file_has_it),
 		STORY(who_is_not_root_is_told_so),
 		STORY(json_has_every_finding_once),

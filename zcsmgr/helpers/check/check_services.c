@@ -247,8 +247,25 @@ static void check_same_files(struct check *check, struct service_config *service
 
 /* ---- all services --------------------------------------------------------------------------- */
 
+/* first: the service of the Zimbra that was found earlier on this node, or NULL. */
+static void check_only_zimbra(struct check *check, const struct service_config *service,
+			      const char **first)
+{
+	config_each_resource(resource, service, RESOURCE_ZIMBRA) {
+		if (*first)
+			check_report_add(
+				check, FINDING_ERROR, service->name,
+				"a second Zimbra on this node, beside that of %s. Zimbra's "
+				"programs work only in /opt/zimbra, and use fixed ports. "
+				"Give each Zimbra its own nodes",
+				*first);
+		*first = service->name;
+	}
+}
+
 void check_services(struct check *check)
 {
+	const char *zimbra = NULL;
 	bool any = false;
 
 	array_each(service, check->config->services, check->config->service_count) {
@@ -260,6 +277,7 @@ void check_services(struct check *check)
 			continue;
 		}
 		any = true;
+		check_only_zimbra(check, service, &zimbra);
 		check_needs(check, service);
 		check_same_files(check, service);
 		for (unsigned j = 0; j < service->resource_count; j++)
