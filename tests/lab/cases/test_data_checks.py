@@ -199,6 +199,16 @@ def issue_certificate(lab, days, issuer_days, common_name="zcs-ha.got.com", othe
         ln -sf ca.pem ca/$(openssl x509 -in ca/ca.pem -noout -hash).0""")
 
 
+def test_the_certificate_of_a_replica_need_not_name_its_master(lab):
+    """The replica's master is this slapd too, by its address."""
+    lab.enable_sync(1)
+    lab.as_zimbra(1, "zmlocalconfig -e ldap_is_master=false ldap_master_url=ldap://172.17.18.190:389")
+    try:
+        assert check(lab) == []
+    finally:
+        lab.as_zimbra(1, "zmlocalconfig -e ldap_is_master=true ldap_master_url=ldap://zcs-ha.got.com:389")
+
+
 def test_a_certificate_is_verified_as_zmcontrol_does(lab):
     lab.enable_sync(1)
     issue_certificate(lab, 900, 900, "mail.got.com", "mail.got.com")
