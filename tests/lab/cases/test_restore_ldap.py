@@ -44,7 +44,7 @@ INSTALL = f"""
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=ldap \\
         -keyout conf/slapd.key -out conf/slapd.crt"""
 BACKUP = f"""
-    mkdir -p /etc/zcsmgr /run/bin /var/lib/dpkg; touch /var/lib/dpkg/status; ln -s /bin/true /run/bin/dpkg-query
+    mkdir -p /etc/zcsmgr /run/bin; ln -s /bin/true /run/bin/dpkg-query
     printf '#!/bin/sh\\necho whole\\n' >/run/bin/zcsmgr; chmod +x /run/bin/zcsmgr
     echo /root/repository >/etc/zcsmgr/restic-repository; echo secret >/etc/zcsmgr/restic-password
     restic init; unset RESTIC_REPOSITORY RESTIC_PASSWORD

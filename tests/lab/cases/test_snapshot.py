@@ -264,6 +264,19 @@ def test_a_rehearsal_delivers_and_reads_a_mail_that_the_real_mailbox_never_gets(
     assert lab.published("rehearsal")["result"] == "ok"
 
 
+def test_without_an_mta_a_rehearsal_delivers_by_lmtp(lab):
+    script = "zmprov ms zcs-ha.got.com -zimbraServiceEnabled mta && zmcontrol status"
+    answer = lab.ask(STANDBY, 0, "rehearse", *LOGIN, "--", *lab._login(script))
+    assert "delivery by Postfix, which is on another server" in answer["untested"]
+
+
+def test_a_refused_login_in_a_rehearsal_mentions_outside_directories(lab):
+    """The copy refuses an account with outside authentication like this unknown one."""
+    answer = lab.ask(STANDBY, 2, "rehearse", "--mailbox", "nobody@got.com", "--password-file",
+                     "/etc/password", "--", "true")
+    assert "an account with a password in Zimbra's own LDAP" in answer["text"]
+
+
 def test_a_rehearsal_fails_for_an_obstacle_that_the_container_hides(lab):
     with subprocess.Popen(lab.command(STANDBY, ["nc", "-lk", "25"]), stdin=subprocess.DEVNULL):
         try:
