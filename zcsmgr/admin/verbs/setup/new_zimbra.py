@@ -29,6 +29,7 @@ def _run_installer(pair: Pair, installer: str) -> None:
     if zimbra.is_configured(here):
         return
     console.line("    Do not install zimbra-dnscache: it would rewrite the resolver of the active node.")
+    console.line("    If Zimbra has other servers, they must allow the VIP and the addresses of both nodes.")
     if installer_state.lacks_only_configuration(here, zimbra.HOME):
         script = f"{zimbra.HOME}/{installer_state.CONFIGURE}"
         console.line(f"    The packages are installed. Continuing with {script}")
