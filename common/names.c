@@ -34,7 +34,7 @@ const char *names_outcome(enum outcome outcome)
 		[OUTCOME_DOWN] = "down",       [OUTCOME_PARTIAL] = "partial",
 		[OUTCOME_FOREIGN] = "foreign", [OUTCOME_FAILED] = "failed",
 		[OUTCOME_BUSY] = "busy",       [OUTCOME_TIMEOUT] = "timeout",
-		[OUTCOME_STUCK] = "stuck",
+		[OUTCOME_STUCK] = "stuck",     [OUTCOME_POSTPONED] = "postponed",
 	};
 
 	return PICK(names, outcome);

@@ -29,15 +29,16 @@ enum operation {
 #define OPERATION_NEW_STACK "%s/new-stack-%s"
 
 enum outcome {
-	OUTCOME_OK,	 /* start, stop: done; detect: no other machine uses it */
-	OUTCOME_UP,	 /* probe: all of it is up */
-	OUTCOME_DOWN,	 /* probe: nothing of it is up */
-	OUTCOME_PARTIAL, /* probe: a part of it is up */
-	OUTCOME_FOREIGN, /* detect, or start of a VIP: another machine has the address */
-	OUTCOME_FAILED,	 /* the operation failed */
-	OUTCOME_BUSY,	 /* stop: it is in use, and up as before */
-	OUTCOME_TIMEOUT, /* it was killed at its deadline */
-	OUTCOME_STUCK,	 /* it cannot be killed; a second outcome follows when it has ended */
+	OUTCOME_OK,	   /* start, stop: done; detect: no other machine uses it */
+	OUTCOME_UP,	   /* probe: all of it is up */
+	OUTCOME_DOWN,	   /* probe: nothing of it is up */
+	OUTCOME_PARTIAL,   /* probe: a part of it is up */
+	OUTCOME_FOREIGN,   /* detect, or start of a VIP: another machine has the address */
+	OUTCOME_FAILED,	   /* the operation failed */
+	OUTCOME_BUSY,	   /* stop: it is in use, and up as before */
+	OUTCOME_POSTPONED, /* start: a server outside of the cluster was missing; try again */
+	OUTCOME_TIMEOUT,   /* it was killed at its deadline */
+	OUTCOME_STUCK,	   /* it cannot be killed; a second outcome follows when it has ended */
 };
 
 /* What a monitor reports about a running resource. */

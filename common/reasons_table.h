@@ -42,6 +42,7 @@
 	REASON(STOPPING, INFO, "{service}: stopping resource {resource}", "") \
 	REASON(STOPPED_STEP, INFO, "{service}: resource {resource} stopped in {s} s", "") \
 	REASON(RELEASED, NOTICE, "{service}: released by {node}", "") \
+	REASON(START_POSTPONED, NOTICE, "{service}: the start of resource {resource} is repeated, and counts as no failure", "") \
 	REASON(START_FAILED, ERROR, "{service}: resource {resource} failed to start", "") \
 	REASON(START_TIMEOUT, ERROR, "{service}: resource {resource} did not start within its start_timeout", "") \
 	REASON(START_FOREIGN, ERROR, "{service}: resource {resource} is in use by another machine", "") \
@@ -69,6 +70,9 @@
 	REASON(GATEWAY_LOST, WARNING, "{node} cannot reach the gateway", "Check its uplink, and `gateway` in zcsmgr.conf") \
 	REASON(GATEWAY_OK, NOTICE, "{node} can reach the gateway again", "") \
 	REASON(CARRIER_MOVE, WARNING, "{service}: failover begins: clients cannot reach {node}, but can reach another node", "") \
+	REASON(LDAP_LOST, WARNING, "{service}: {node} reaches none of Zimbra's LDAP servers", "Run `zcsmgr check`, which names the servers") \
+	REASON(LDAP_OK, NOTICE, "{service}: {node} reaches an LDAP server again", "") \
+	REASON(LDAP_MOVE, WARNING, "{service}: failover begins: {node} reaches no LDAP server, but another node does", "") \
 	REASON(NEEDS_MOVE, WARNING, "{service}: failover begins: needed unit {unit} is not active on {node}, and another node is eligible", "") \
 	REASON(STORE_MOVE, WARNING, "{service}: switchover begins: {node} cannot write its state file, so its system disk may have failed, and another node is eligible", "") \
 	REASON(RESTART, NOTICE, "{service}: restarting resource {resource} on this node (restart {n} within restart.window)", "") \
@@ -191,6 +195,7 @@
 	REASON(WHY_BARRED, WARNING, "{service}: banned from {node}, where it has failed", "To lift the ban, run `zcsmgr cleanup {service}`") \
 	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier or is missing, so clients cannot reach it there", "Check the cable, the switch and the interface's name") \
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there", "Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
+	REASON(WHY_LDAP, WARNING, "{service}: {node} reaches none of Zimbra's LDAP servers, which Zimbra needs to start and to serve users", "Run `zcsmgr check`, which names the servers") \
 	REASON(WHY_NEEDS, WARNING, "{service}: needed unit {unit} is not active on {node}, so {node} is not eligible", "Run `systemctl start {unit}` there") \
 	REASON(WHY_NEEDS_UNKNOWN, WARNING, "{service}: {node} is not eligible until systemd there reports the state of the units in `needs`", "") \
 	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf", "Run `zcsmgr copy-config --apply` on the node that has the right one") \

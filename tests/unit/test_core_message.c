@@ -48,6 +48,7 @@ static void fill_state(struct message *message)
 		service->state.until = i % CONFIG_RESOURCES;
 		service->state.last_holder = 0xfedcba98 + i;
 		service->state.unmet = i % (CORE_NEEDS_UNKNOWN + 1);
+		service->state.ldap = i % (CARRIER_OK + 1);
 		service->state.restart = i % (RESTART_FAILED + 1);
 		service->state.restart_request = 0xfedcba9876543210 + i;
 		service->state.preflight = i % (PREFLIGHT_FAILED + 1);

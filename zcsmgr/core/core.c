@@ -81,6 +81,10 @@ static void apply_event(struct core *core, const struct core_event *event)
 	case CORE_NEEDS:
 		needs_take(core, service_at(core, event->needs.service), event->needs.unmet);
 		break;
+	case CORE_LDAP:
+		needs_take_ldap(core, service_at(core, event->ldap.service), event->ldap.probed,
+				event->ldap.reached);
+		break;
 	case CORE_GATEWAY:
 		carrier_gateway(core, event->gateway.reached);
 		break;

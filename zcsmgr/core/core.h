@@ -50,6 +50,7 @@ enum core_event_type {
 	CORE_STORAGE,	 /* the DRBD monitor reports the state of a disk */
 	CORE_CARRIER,	 /* the interface of a VIP has gained or lost its carrier */
 	CORE_NEEDS,	 /* the state of the units that a service needs has changed */
+	CORE_LDAP,	 /* the result of probing Zimbra's remote LDAP servers has changed */
 	CORE_GATEWAY,	 /* the gateway has begun or ceased to answer */
 	CORE_CLOCK_JUMP, /* CLOCK_MONOTONIC has lost over CORE_JUMP_MS; comes before other events */
 	CORE_FENCE,	 /* a fence agent has ended */
@@ -156,6 +157,11 @@ struct core_event {
 			int service;
 			unsigned unmet; /* see CORE_NEEDS_MET */
 		} needs;
+		struct {
+			int service;
+			bool probed; /* false: this node knows of no remote server */
+			bool reached;
+		} ldap;
 		struct {
 			bool reached;
 		} gateway;

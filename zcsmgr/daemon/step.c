@@ -95,7 +95,9 @@ void step_log_decision(struct daemon *daemon, const struct reason *reason)
 	/* The service may have been upgraded, which can put its default settings back. */
 	if (reason->code == REASON_ACTIVE || reason->code == REASON_MAINTENANCE_OFF)
 		comparison_soon(&daemon->comparison);
-	if (reason->code == REASON_CONFIG_SWITCHED)
+	/* A standby may have probed outdated LDAP servers. A comparison tells it the current ones.
+	 */
+	if (reason->code == REASON_CONFIG_SWITCHED || reason->code == REASON_LDAP_LOST)
 		comparison_renew(&daemon->comparison);
 }
 

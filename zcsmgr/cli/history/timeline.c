@@ -35,6 +35,7 @@ static const struct cause {
 	{"MOVE_FAILED_HERE", FAILURE, false, NULL},
 	{"CARRIER_MOVE", FAILURE, false, NULL},
 	{"NEEDS_MOVE", FAILURE, false, NULL},
+	{"LDAP_MOVE", FAILURE, false, NULL},
 	{"STORE_MOVE", FAILURE, false, NULL},
 	{"DISK_FAILED", FAILURE, false, NULL},
 	{"SUPERSEDED", FAILURE, false, NULL},

@@ -238,6 +238,17 @@ static struct outlook while_waiting(const json_t *status, const json_t *service,
 			"zcsmgr decides when the state of each node is known");
 }
 
+/* The reason that the starting node reaches no LDAP server; NULL: it does, or needs none. */
+static const json_t *find_lost_ldap(const json_t *reasons, const json_t *starting)
+{
+	json_each(reason, reasons) {
+		if (is_code(reason, REASON_WHY_LDAP) &&
+		    field_is(reason, "about", field_text(starting, "about")))
+			return reason;
+	}
+	return NULL;
+}
+
 static struct outlook while_down(const json_t *status, const json_t *service, const json_t *reasons)
 {
 	const json_t *retry = find(reasons, REASON_WHY_RETRY),
@@ -246,6 +257,7 @@ static struct outlook while_down(const json_t *status, const json_t *service, co
 		     *stopping = find(reasons, REASON_WHY_STOPPING);
 	const json_t *cause =
 		json_array_get(reasons, 0); /* of failed starts: the daemon lists it first */
+	const json_t *no_ldap = find_lost_ldap(reasons, starting);
 	bool frozen = find(reasons, REASON_WHY_SUSPENDED) != NULL;
 
 	for (size_t i = 0; i < sizeof(obstacles) / sizeof(obstacles[0]); i++)
@@ -255,6 +267,8 @@ static struct outlook while_down(const json_t *status, const json_t *service, co
 					obstacles[i].next);
 	if (frozen)
 		return while_frozen(reasons);
+	if (no_ldap)
+		return forecast(OUTLOOK_ACTION, no_ldap, "starts when an LDAP server answers");
 	if (retry)
 		return forecast(OUTLOOK_ACTION, cause,
 				"keeps failing, and is tried again in %.0f s", wait_s(retry));

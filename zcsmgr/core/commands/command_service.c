@@ -62,12 +62,13 @@ static bool has_fresh_report(struct core *core, struct command *waiting, int nod
 
 /* ---- start --until -------------------------------------------------------------------------- */
 
-/* A ban is no obstacle: the command lifts it. */
+/* A ban is no obstacle: the command lifts it. And only Zimbra itself needs LDAP. */
 static bool may_come(const struct core *core, const struct service *service, int node)
 {
 	enum reason_code obstacle = election_obstacle(core, service, node);
 
-	return view_settled(core) && (obstacle == REASON_NONE || obstacle == REASON_WHY_BARRED);
+	return view_settled(core) && (obstacle == REASON_NONE || obstacle == REASON_WHY_BARRED ||
+				      obstacle == REASON_WHY_LDAP);
 }
 
 /* Why the lower part of the stack cannot be started on *target; REASON_NONE: it can. If the

@@ -59,6 +59,7 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.preflight_request = service->preflight.request;
 	state.carrier = service->carrier.state;
 	state.unmet = needs_unmet(service);
+	state.ldap = service->needs.ldap;
 	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)
 		state.until = service->stack.up;
 	state.last_holder = last_active_report(service);

@@ -193,6 +193,8 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 		if (core->nodes[i].daemon.state.gateway == CARRIER_LOST &&
 		    obstacle != REASON_WHY_GATEWAY)
 			because(core, status, service, REASON_WHY_GATEWAY, i);
+		if (service->reported.by[i].ldap == CARRIER_LOST && obstacle != REASON_WHY_LDAP)
+			because(core, status, service, REASON_WHY_LDAP, i);
 		/* These reasons are already given, as is a lost carrier of the active node. */
 		if (obstacle == REASON_NONE || obstacle == REASON_WHY_STATE ||
 		    obstacle == REASON_WHY_BARRED || obstacle == REASON_WHY_SPLIT_BRAIN ||

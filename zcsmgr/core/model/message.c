@@ -164,10 +164,11 @@ static void codec_restart(struct cursor *cursor, struct service_state *state)
 	CODEC(cursor, state->restart_request, 8);
 }
 
-static void codec_preflight(struct cursor *cursor, struct service_state *state)
+static void codec_readiness(struct cursor *cursor, struct service_state *state)
 {
 	state->preflight = codec_below(cursor, state->preflight, PREFLIGHT_FAILED + 1);
 	CODEC(cursor, state->preflight_request, 8);
+	state->ldap = codec_below(cursor, state->ldap, CARRIER_OK + 1);
 }
 
 static void codec_stamps(struct cursor *cursor, struct stamps *stamps, unsigned version)
@@ -256,7 +257,7 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	for (unsigned i = 0; i < few(message) && message->version >= STAMP_PROTOCOL; i++)
 		codec_stamps(cursor, &message->services[i].state.stamps, message->version);
 	for (unsigned i = 0; i < few(message) && message->version >= PREFLIGHT_PROTOCOL; i++)
-		codec_preflight(cursor, &message->services[i].state);
+		codec_readiness(cursor, &message->services[i].state);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -287,7 +288,7 @@ static void codec_others(struct cursor *cursor, struct message *message)
 		if (message->version >= STAMP_PROTOCOL)
 			codec_stamps(cursor, &service->state.stamps, message->version);
 		if (message->version >= PREFLIGHT_PROTOCOL)
-			codec_preflight(cursor, &service->state);
+			codec_readiness(cursor, &service->state);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);

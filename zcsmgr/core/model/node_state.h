@@ -73,7 +73,8 @@ struct service_state {
 	unsigned until;	      /* number of resources that are up while active; 0: all */
 	uint32_t last_holder; /* nodeid of the last active node; 0: unknown */
 	struct pledge pledge;
-	unsigned unmet; /* the state of its `needs`; see CORE_NEEDS_MET */
+	unsigned unmet;	   /* the state of its `needs`; see CORE_NEEDS_MET */
+	enum carrier ldap; /* whether one of Zimbra's remote LDAP servers answers there */
 	enum restart restart;
 	uint64_t restart_request; /* the request that `restart` is about */
 	struct stamps stamps;

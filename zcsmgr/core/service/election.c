@@ -55,8 +55,9 @@ int election_reference(const struct core *core, const struct service *service)
 	return fit != CORE_NONE ? fit : lowest;
 }
 
-/* What keeps the node from running the service at all. A ban, a lost carrier or an unwritable state
-   file does not: if all nodes have such a problem, one of them still runs the service. */
+/* What keeps the node from running the service at all. A ban, a lost carrier or LDAP, or an
+   unwritable state file does not: if all nodes have such a problem, one of them still runs the
+   service. */
 static enum reason_code hard_obstacle(const struct core *core, const struct service *service,
 				      int node)
 {
@@ -117,7 +118,9 @@ enum reason_code election_obstacle(const struct core *core, const struct service
 		return REASON_WHY_BARRED;
 	if (election_lacks_gateway(core, service, node))
 		return REASON_WHY_GATEWAY;
-	return report->carrier == CARRIER_LOST ? REASON_WHY_CARRIER : REASON_NONE;
+	if (report->carrier == CARRIER_LOST)
+		return REASON_WHY_CARRIER;
+	return report->ldap == CARRIER_LOST ? REASON_WHY_LDAP : REASON_NONE;
 }
 
 bool election_eligible(const struct core *core, const struct service *service, int node)
@@ -173,13 +176,18 @@ static int best(const struct core *core, const struct service *service, int but,
 	return winner;
 }
 
+static bool is_connected(const struct service_state *report)
+{
+	return report->carrier != CARRIER_LOST && report->ldap != CARRIER_LOST;
+}
+
 /* Whether a is tried before b. In the end, the node that held the service longer ago goes first. */
 static bool is_next(const struct core *core, const struct service *service, int a, int b)
 {
 	bool a_stores = !core->nodes[a].daemon.state.store_failed;
 	bool b_stores = !core->nodes[b].daemon.state.store_failed;
-	bool a_reachable = service->reported.by[a].carrier != CARRIER_LOST;
-	bool b_reachable = service->reported.by[b].carrier != CARRIER_LOST;
+	bool a_reachable = is_connected(&service->reported.by[a]);
+	bool b_reachable = is_connected(&service->reported.by[b]);
 
 	if (a_stores != b_stores)
 		return a_stores;
@@ -188,7 +196,8 @@ static bool is_next(const struct core *core, const struct service *service, int 
 	return service->reported.by[a].last_epoch < service->reported.by[b].last_epoch;
 }
 
-/* All nodes that could run the service are banned, or lack a carrier. They are tried in turn. */
+/* All nodes that could run the service are banned, or lack a carrier or LDAP. They are tried in
+ * turn. */
 static int next_to_try(const struct core *core, const struct service *service)
 {
 	int winner = CORE_NONE;
@@ -225,7 +234,7 @@ static bool is_getting_ready(const struct core *core, const struct service *serv
 	return (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
 		catches_up || obstacle == REASON_WHY_NO_CURRENT_COPY ||
 		obstacle == REASON_WHY_NEEDS_UNKNOWN) &&
-	       !report->barred && report->carrier != CARRIER_LOST;
+	       !report->barred && is_connected(report);
 }
 
 int election_awaited(const struct core *core, const struct service *service, int winner)

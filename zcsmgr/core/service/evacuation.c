@@ -45,7 +45,8 @@ static bool has_lost_system_disk(struct core *core, struct service *service)
 }
 
 static enum reason_code reason_to_leave(const struct core *core, const struct service *service,
-					bool lacks_carrier, bool lacks_unit, bool lacks_system_disk)
+					bool lacks_carrier, enum reason_code lacks_need,
+					bool lacks_system_disk)
 {
 	int target = intent_target(core, service);
 
@@ -66,8 +67,8 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 		return REASON_DISK_FAILED;
 	if (lacks_carrier)
 		return REASON_CARRIER_MOVE;
-	if (lacks_unit)
-		return REASON_NEEDS_MOVE;
+	if (lacks_need != REASON_NONE)
+		return lacks_need;
 	if (lacks_system_disk)
 		return REASON_STORE_MOVE;
 	if (target != CORE_NONE && target != core->self && view_settled(core) &&
@@ -83,7 +84,7 @@ void evacuation_consider(struct core *core, struct service *service)
 	enum reason_code reason;
 	bool going = service->local.phase == PHASE_STOPPING && service->stop.after == AFTER_RELEASE;
 	bool lacks_carrier = carrier_must_move(core, service);
-	bool lacks_unit = needs_must_move(core, service);
+	enum reason_code lacks_need = needs_must_move(core, service);
 	bool lacks_system_disk = has_lost_system_disk(core, service);
 
 	if (rollback_must_self_fence(core, service)) /* a stop would hang on the frozen disk */
@@ -96,11 +97,11 @@ void evacuation_consider(struct core *core, struct service *service)
 		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
 		return;
 	}
-	reason = reason_to_leave(core, service, lacks_carrier, lacks_unit, lacks_system_disk);
+	reason = reason_to_leave(core, service, lacks_carrier, lacks_need, lacks_system_disk);
 	if (reason == REASON_NONE)
 		return;
 	if (reason == REASON_DISK_FAILED || reason == REASON_CARRIER_MOVE ||
-	    reason == REASON_STORE_MOVE)
+	    reason == REASON_STORE_MOVE || reason == REASON_LDAP_MOVE)
 		update_record(core, reason, service, CORE_NONE, core->self, 0);
 	if (reason == REASON_NEEDS_MOVE)
 		update_record(core, reason, service, CORE_NONE, core->self, needs_unmet(service));

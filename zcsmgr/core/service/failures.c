@@ -20,7 +20,7 @@
  *
  * - resource/zimbra/zimbra_watch.c sees Zimbra's processes. It reports no failure during or just
  *   after an administrator's command. It reports a timeout only after `monitor_timeout`, but at
- *   once after a server has died.
+ *   once after a server has died. While no LDAP server answers, it reports only dead servers.
  * - process/executor_watch.c supervises the monitors, and reports a timeout for one that hangs.
  */
 #include "failures.h"

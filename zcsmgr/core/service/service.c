@@ -234,6 +234,12 @@ static void recover(struct core *core, struct service *service, const struct tri
 		end_start(core, service, trigger);
 		return;
 	}
+	if (trigger->outcome == OUTCOME_POSTPONED) { /* no other node or ban would help */
+		update_record(core, REASON_START_POSTPONED, service, trigger->resource, core->self,
+			      0);
+		service_stop(core, service, resource, AFTER_RESTART);
+		return;
+	}
 	/* A package upgrade stops a unit, and does not start it again because it is disabled. */
 	if (trigger->event == SERVICE_RESOURCE_FAILED &&
 	    service->monitor.stopped & 1U << resource &&

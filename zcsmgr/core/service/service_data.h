@@ -106,12 +106,13 @@ struct service_optional {
 	uint8_t retries[CONFIG_RESOURCES]; /* since the resource last ran for a while */
 };
 
-/* The units that the service needs on this node.
+/* The units and the remote LDAP servers that the service needs, as seen from this node.
    Owner: needs.c */
 struct service_needs {
 	bool known;	   /* they were reported for the configuration in force */
 	unsigned unmet;	   /* if known; see CORE_NEEDS_MET */
-	uint64_t worse_ms; /* since when one is missing here, and a peer is eligible; 0: not so */
+	enum carrier ldap; /* unknown: none is needed, or none was probed yet */
+	uint64_t worse_ms; /* since when a peer is better off; 0: it is not */
 };
 
 /* The move away from a node that cannot write its state file.

@@ -11,6 +11,7 @@
 #include "operation.h"
 #include "records.h"
 #include "text.h"
+#include "watches_needs.h"
 
 enum {
 	/* Delay after a node joins, or while there is a problem. By then a boot or a failover is
@@ -366,6 +367,9 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		json_decref(result);
 	} else if (outcome != OUTCOME_STUCK) {
 		conclude(comparison, result, reason);
+		/* A standby may have learned of Zimbra's LDAP servers. */
+		for (unsigned i = 0; i < comparison->context->config->service_count; i++)
+			watches_needs_begin(((struct child_owners *)data)->needs, (int)i);
 		if (comparison->is_complete)
 			evaluate(comparison);
 	}

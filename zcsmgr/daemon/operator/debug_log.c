@@ -221,6 +221,8 @@ void debug_log_event(struct debug_log *debug, const struct core_event *event)
 		log_debug("event: %s: first needed unit that is not active: %u (0: none)",
 			  service_name(debug->context, event->needs.service), event->needs.unmet);
 		break;
+	case CORE_LDAP:
+		break; /* the core logs each change */
 	case CORE_GATEWAY:
 		log_debug("event: gateway %s",
 			  event->gateway.reached ? "reachable" : "unreachable");

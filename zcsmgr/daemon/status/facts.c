@@ -23,6 +23,7 @@ static enum fact_state state_after(enum operation operation, enum outcome outcom
 	case OUTCOME_BUSY:
 		return FACT_UP;
 	case OUTCOME_DOWN:
+	case OUTCOME_POSTPONED:
 		return FACT_DOWN;
 	case OUTCOME_FOREIGN:
 		return FACT_FAILED;
@@ -82,7 +83,7 @@ void facts_outcome(struct fact *fact, enum operation operation, enum outcome out
 	fact->up = fact->state == FACT_UP;
 	if (fact->up)
 		keep_trouble(fact, FACT_NO_TROUBLE, "");
-	else if (operation == OPERATION_START)
+	else if (operation == OPERATION_START && outcome != OUTCOME_POSTPONED)
 		keep_trouble(fact, FACT_START_FAILED, *text ? text : "timed out");
 }
 

@@ -40,7 +40,7 @@ json_t *start_report_progress(const struct situation *situation, unsigned servic
 	const json_t *start = start_report_find(situation->starts, holder,
 						situation->config->services[service].name);
 	double since_ms = (double)situation->now_ms - field_number(start, "began_ms");
-	const char *note = field_text(start, json_object_get(start, "note") ? "note" : "work");
+	const char *note = field_text(start, json_object_get(start, "work") ? "work" : "note");
 	json_t *servers;
 
 	if (!start || situation_seen(situation->status, holder) == CORE_NONE)

@@ -81,7 +81,8 @@ static bool is_in_doubt(const struct situation *situation, unsigned index, int h
 	json_each(line, complaints)
 		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
 	return doubt || lacks_carrier(service) || lacks_gateway(situation, index) ||
-	       has_why(service, REASON_WHY_NEEDS, service->holder);
+	       has_why(service, REASON_WHY_NEEDS, service->holder) ||
+	       has_why(service, REASON_WHY_LDAP, service->holder);
 }
 
 enum users_state users_state_now(const struct situation *situation, unsigned index)

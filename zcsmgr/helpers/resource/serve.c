@@ -5,6 +5,7 @@
 #include "config_spare.h"
 #include "redact.h"
 #include "resource_helper.h"
+#include "zimbra_ldap_monitor.h"
 #if ZCSMGR_SYSTEMD
 #include "systemd_needs.h"
 #endif
@@ -96,6 +97,8 @@ void resource_serve(struct task *task)
 		driver_find(context.resource->type)->watch(&context);
 	else if (task->kind == TASK_LEFTOVER_MONITOR)
 		driver_find(context.resource->type)->watch_leftover(&context);
+	else if (task->kind == TASK_LDAP_MONITOR)
+		send_result(&context, PROCESS_OUTCOME, (int)zimbra_ldap_monitor(&context));
 #if ZCSMGR_SYSTEMD /* without it, `needs` is refused */
 	else
 		systemd_watch_needs(&context);

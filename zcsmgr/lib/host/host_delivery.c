@@ -17,7 +17,6 @@
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_localconfig.h"
-#include "zimbra_names.h"
 
 enum { NAMES = 4 }; /* of one VIP; each may take some seconds */
 
@@ -174,8 +173,7 @@ static void add_service(struct host *host, const struct service_config *service,
 		return;
 	}
 	host_add(host, "server", service->name, name);
-	if (zimbra_names_has_ldap(&zimbra->zimbra))
-		host_add(host, "ldap", service->name, "yes");
+	host_server_name_add_ldap(host, service, zimbra);
 	lookup = lookup_of_postfix(service, zimbra);
 	if (!lookup)
 		return;

@@ -52,6 +52,9 @@ void host_run(const char *const *argv, char *output, size_t size);
 
 /* Zimbra's host name as the active node last reported it; "" if it is unknown. */
 void host_server_name_recall(const char *service, char name[HOST_VALUE_SIZE]);
+/* On the active node: adds the facts about the server's own slapd, and its remote LDAP servers. */
+void host_server_name_add_ldap(struct host *host, const struct service_config *service,
+			       const struct resource_config *zimbra);
 /* Adds how this node resolves a name that may be Zimbra's. */
 void host_server_name_resolve(struct host *host, const struct service_config *service,
 			      const char *name);

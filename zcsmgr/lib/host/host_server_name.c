@@ -6,6 +6,7 @@
  *
  *   "server.SERVICE"     from the active node: the name
  *   "ldap.SERVICE"       from the active node, if this server runs slapd
+ *   "url.SERVICE.N"      from the active node: its remote LDAP servers, which each node stores, too
  *   "standby.SERVICE"    from each node that cannot read the name
  *   "vip.SERVICE.NAME"   from these: how often the resolver returns the VIP for NAME
  */
@@ -18,6 +19,7 @@
 #include "field.h"
 #include "host_internal.h"
 #include "text.h"
+#include "zimbra_ldap.h"
 #include "zimbra_names.h"
 
 #define STORED "/var/lib/zcsmgr/server-names.json"
@@ -48,6 +50,21 @@ void host_server_name_resolve(struct host *host, const struct service_config *se
 	host_add(host, "vip", key, count);
 }
 
+/* A fact has room for one URL only. */
+void host_server_name_add_ldap(struct host *host, const struct service_config *service,
+			       const struct resource_config *zimbra)
+{
+	char urls[ZIMBRA_LDAP_URLS_SIZE], key[HOST_KEY_SIZE], *rest = urls, *url;
+
+	if (zimbra_names_has_ldap(&zimbra->zimbra))
+		host_add(host, "ldap", service->name, "yes");
+	zimbra_ldap_read(&(struct driver_context){.service = service, .resource = zimbra}, urls);
+	for (unsigned i = 0; (url = strtok_r(rest, ZIMBRA_LDAP_SEPARATORS, &rest)); i++) {
+		snprintf(key, sizeof(key), "%s.%u", service->name, i);
+		host_add(host, "url", key, url);
+	}
+}
+
 /* Without fsync(): the next comparison replaces a lost or damaged file. */
 static void store(const char *service, const char *name)
 {
@@ -68,6 +85,19 @@ static const char *fact(const json_t *host, const char *kind, const char *name)
 
 	text_append(key, sizeof(key), "%s.%s", kind, name);
 	return field_text(json_object_get(host, "facts"), key);
+}
+
+static void store_ldap(const json_t *active, const char *service)
+{
+	char urls[ZIMBRA_LDAP_URLS_SIZE] = "", key[HOST_KEY_SIZE];
+
+	for (unsigned i = 0;; i++) {
+		snprintf(key, sizeof(key), "%s.%u", service, i);
+		if (!*fact(active, "url", key))
+			break;
+		text_join(urls, sizeof(urls), " ", "%s", fact(active, "url", key));
+	}
+	zimbra_ldap_remember(service, urls);
 }
 
 static json_t *judge(const char *node, const char *name, const char *count, bool has_ldap)
@@ -104,6 +134,7 @@ static void judge_standbys(json_t *findings, const json_t *hosts, const json_t *
 	json_t *host, *finding;
 
 	store(service, name);
+	store_ldap(active, service);
 	answer_key(service, name, key);
 	json_object_foreach((json_t *)hosts, node, host) {
 		if (!*fact(host, "standby", service))

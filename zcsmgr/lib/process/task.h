@@ -17,10 +17,11 @@
 #define TASK_ARGUMENT "--task"
 
 enum task_kind {
-	/* For zcsmgr-resource. They need `service`, and all but the last `order.resource`. */
+	/* For zcsmgr-resource. They need `service`, and all but the last two `order.resource`. */
 	TASK_OPERATION,	       /* reports one outcome per order */
 	TASK_MONITOR,	       /* reports verdicts and storage */
 	TASK_LEFTOVER_MONITOR, /* reports lines, as watch_leftover() of driver.h */
+	TASK_LDAP_MONITOR,     /* reports lines, as zimbra_ldap_monitor.h */
 	TASK_NEEDS_MONITOR,    /* reports lines, as systemd_needs.h */
 
 	/* For zcsmgr-call. The first four need `config`, and the node as `target`. All but the test

@@ -61,6 +61,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_UNSTICK] = action_unstick,
 	[SIM_STOP_BY_HAND] = action_break_resource,
 	[SIM_NEEDED] = action_needed,
+	[SIM_LDAP] = action_ldap,
 	[SIM_FOREIGN] = action_foreign,
 	[SIM_ARP_CACHE] = action_arp_cache,
 	[SIM_OBSTACLE] = action_obstacle,

@@ -122,6 +122,14 @@ bool action_needed(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_ldap(struct sim *sim, const struct sim_action *action)
+{
+	sim->machines[action->node].probes_ldap[action->service] = true;
+	sim->machines[action->node].lacks_ldap[action->service] = !action->flag;
+	daemon_notify_needs(sim, action->node);
+	return true;
+}
+
 bool action_foreign(struct sim *sim, const struct sim_action *action)
 {
 	sim->foreign[action->service] = action->flag;

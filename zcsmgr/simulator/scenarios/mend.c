@@ -55,6 +55,7 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 		memset(machine->stop_obstacles, 0, sizeof(machine->stop_obstacles));
 		memset(machine->start_obstacles, 0, sizeof(machine->start_obstacles));
 		memset(machine->lacks_unit, 0, sizeof(machine->lacks_unit));
+		memset(machine->lacks_ldap, 0, sizeof(machine->lacks_ldap));
 		daemon_notify_needs(sim, i);
 		lan_changed(sim, i);
 		if (i != dead)

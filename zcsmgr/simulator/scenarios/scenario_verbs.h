@@ -79,6 +79,7 @@ SIM_VERB(SICK, "sick", "n s r", "its monitor reports a failure until it is resta
 SIM_VERB(MUTE, "mute", "n s r", "its monitor does not answer until it is restarted")
 SIM_VERB(UNSTICK, "unstick", "n", "unkillable child processes finally exit")
 SIM_VERB(NEEDED, "needed", "n s b", "the first unit that the service needs is started or stopped")
+SIM_VERB(LDAP, "ldap", "n s b", "the node probes remote LDAP servers, and reaches one or none")
 SIM_VERB(FOREIGN, "foreign", "s b", "another machine answers for the service's VIP")
 SIM_VERB(ARP_CACHE, "arp-cache", "b",
 	 "the switch answers for a VIP with the MAC address of the last node that had it")

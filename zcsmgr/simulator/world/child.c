@@ -11,6 +11,7 @@ enum {
 	STEP_MS = 200,		      /* how long a start or stop takes, about */
 	PROGRESS_MS = 30 * 60 * 1000, /* how long slow work progresses */
 	PROBE_MS = 50,
+	LDAP_PROBE_MS = 5000,
 	DETECT_TIME_MS = 1000,
 	PREFLIGHT_TIME_MS = 2,
 };
@@ -187,10 +188,30 @@ void child_promoted(struct sim *sim, int node, int service, enum outcome outcome
 	}
 }
 
+/* Zimbra's start waits until LDAP answers or its time is over, and is then repeated. */
+static bool awaits_ldap(struct sim *sim, int node, struct child *child)
+{
+	const struct core_operation *operation = &child->operation;
+	bool lacks_ldap = sim->machines[node].lacks_ldap[operation->service];
+
+	if (resource_type_of(sim, operation->service, operation->resource) != RESOURCE_ZIMBRA ||
+	    (!lacks_ldap && !child->has_waited))
+		return false;
+	child->has_waited = true;
+	if (lacks_ldap &&
+	    sim->now_ms + LDAP_PROBE_MS < child->started_ms + longest_ms(sim, operation))
+		wait_more(sim, node, child, LDAP_PROBE_MS);
+	else
+		finish(sim, node, child, OUTCOME_POSTPONED);
+	return true;
+}
+
 static void start(struct sim *sim, int node, struct child *child)
 {
 	int service = child->operation.service, resource = child->operation.resource;
 
+	if (awaits_ldap(sim, node, child))
+		return;
 	if (resource_is_replicated(sim, service, resource)) {
 		promote(sim, node, child);
 		return;

@@ -363,6 +363,12 @@ void daemon_notify_needs(struct sim *sim, int node)
 	struct notice notice = {.event.type = CORE_NEEDS};
 
 	for (int i = 0; i < (int)sim->config->service_count && daemon_runs(sim, node); i++) {
+		struct notice ldap = {
+			.event = {.type = CORE_LDAP,
+				  .ldap = {i, true, !sim->machines[node].lacks_ldap[i]}}};
+
+		if (sim->machines[node].probes_ldap[i])
+			daemon_notify_later(sim, node, NEEDS_MS, &ldap);
 		if (sim->config->services[i].needs_count == 0)
 			continue;
 		notice.event.needs.service = i;

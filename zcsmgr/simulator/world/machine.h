@@ -23,6 +23,7 @@ struct child {
 	enum sim_end end; /* how it will end; SIM_END_WELL: as it should */
 	bool cancelled, stuck;
 	bool was_refused; /* its last promotion, by the fence-peer handler */
+	bool has_waited;  /* for LDAP */
 	uint64_t life;	  /* of the daemon that waits for it */
 };
 
@@ -168,6 +169,7 @@ struct machine {
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
 	/* Bits of the resources whose stop is busy, until a reboot, and whose start fails. */
 	uint32_t stop_obstacles[CONFIG_SERVICES], start_obstacles[CONFIG_SERVICES];
+	bool probes_ldap[CONFIG_SERVICES], lacks_ldap[CONFIG_SERVICES];
 	bool lacks_unit[CONFIG_SERVICES]; /* the first one of `needs` is not active */
 	bool began[CONFIG_SERVICES];	  /* a start has begun, and no release has followed */
 	bool by_hand[CONFIG_SERVICES];	  /* what runs of it was started by hand */

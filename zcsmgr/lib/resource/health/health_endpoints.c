@@ -2,6 +2,7 @@
 #include "health_endpoints.h"
 
 #include <arpa/inet.h>
+#include <netdb.h>
 #include <string.h>
 
 static struct health_endpoint *add(struct health_part *part)
@@ -58,6 +59,23 @@ void health_endpoints_add_ip(struct health_part *part, const char *ip, uint16_t 
 
 	if (inet_pton(family, ip, &bytes) == 1)
 		add_address(part, family, &bytes, port)->own = true;
+}
+
+void health_endpoints_add_host(struct health_part *part, const char *host, const char *port)
+{
+	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV};
+	struct addrinfo *found;
+
+	if (getaddrinfo(host, port, &hints, &found) != 0)
+		return;
+	for (const struct addrinfo *each = found; each && part->count < HEALTH_ENDPOINTS;
+	     each = each->ai_next) {
+		struct health_endpoint *endpoint = add(part);
+
+		memcpy(&endpoint->address, each->ai_addr, each->ai_addrlen);
+		endpoint->length = each->ai_addrlen;
+	}
+	freeaddrinfo(found);
 }
 
 bool health_endpoints_is_address(const struct address_config *config,

@@ -15,6 +15,9 @@ void health_endpoints_add_loopback(struct health_part *part, uint16_t port);
 /* Adds an address in text form. The connection fails unless this node has that address. */
 void health_endpoints_add_ip(struct health_part *part, const char *ip, uint16_t port);
 
+/* Adds the addresses of another host, as the resolver returns them; that may block. */
+void health_endpoints_add_host(struct health_part *part, const char *host, const char *port);
+
 /* Adds the VIPs of the service that are among this node's own addresses. A response from a VIP on
    another node would say nothing about this one. */
 void health_endpoints_add_vips(struct health_part *part, const struct service_config *service,

@@ -353,6 +353,24 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	return failing;
 }
 
+bool zimbra_checks_all_listen(const struct driver_context *context,
+			      struct zimbra_checks_memory *memory)
+{
+	uint32_t servers = enabled_servers(context, memory);
+
+	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
+		uint16_t other_port = zimbra_client_port_was_served(context, (enum zimbra_check)i)
+					      ? 0
+					      : parts[i].ports[1];
+
+		if (is_wanted(context, servers, i) &&
+		    health_listeners_scan(parts[i].ports[0]).listening.count == 0 &&
+		    (other_port == 0 || health_listeners_scan(other_port).listening.count == 0))
+			return false;
+	}
+	return true;
+}
+
 uint16_t zimbra_checks_local_port(const struct driver_context *context,
 				  const struct zimbra_checks_memory *memory)
 {

@@ -61,6 +61,11 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 			       struct zimbra_checks_memory *memory,
 			       char text[ZIMBRA_CHECKS_TEXT_SIZE], bool *late);
 
+/* Whether every checked server still listens, however it responds; so none of them has died.
+   memory: as above. */
+bool zimbra_checks_all_listen(const struct driver_context *context,
+			      struct zimbra_checks_memory *memory);
+
 /* A port for clients (25, 143 or 443) of a checked server that does not listen on a VIP; 0: none.
    Only Zimbra itself needs the other servers, which may be local. memory: as above, but not NULL.
  */

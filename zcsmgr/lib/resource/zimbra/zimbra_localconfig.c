@@ -15,6 +15,7 @@
 #define COPY  ZIMBRA_LOCALCONFIG ".zcsmgr"
 #define DRAFT COPY ".new"
 
+#define SPACE		" \t\r\n"
 #define SERVER_NAME_KEY "name=\"zimbra_server_hostname\""
 
 enum { FILE_SIZE = 256 * 1024 }; /* normally about 10 kB */
@@ -57,23 +58,32 @@ const char *zimbra_localconfig_read(const struct zimbra_config *zimbra)
 	return read_file(zimbra, ZIMBRA_LOCALCONFIG, &facts);
 }
 
-int zimbra_localconfig_server_name(const char *xml, char *name, size_t size)
+int zimbra_localconfig_value(const char *xml, const char *key, char *value, size_t size)
 {
-	const char *key = strstr(xml, SERVER_NAME_KEY);
-	const char *end = key ? strstr(key, "</key>") : NULL;
-	const char *value = key ? strstr(key, "<value>") : NULL;
+	char attribute[64];
+	const char *element, *end, *text;
 	size_t length;
 
-	if (!value || !end || value > end)
+	snprintf(attribute, sizeof(attribute), "name=\"%s\"", key);
+	element = text_after(xml, attribute);
+	end = strstr(element, "</key>");
+	text = text_after(element, "<value>");
+	if (!*text || !end || text > end)
 		return -1;
-	value += strlen("<value>");
-	value += strspn(value, " \t\r\n");
-	length = strcspn(value, " \t\r\n<");
+	text += strspn(text, SPACE);
+	length = strcspn(text, "<");
+	while (length > 0 && strchr(SPACE, text[length - 1]))
+		length--;
 	if (length == 0 || length >= size)
 		return -1;
-	memcpy(name, value, length);
-	name[length] = '\0';
+	memcpy(value, text, length);
+	value[length] = '\0';
 	return 0;
+}
+
+int zimbra_localconfig_server_name(const char *xml, char *name, size_t size)
+{
+	return zimbra_localconfig_value(xml, "zimbra_server_hostname", name, size);
 }
 
 /* The copy has the file's owner and mode, so it shows the passwords to nobody else. */

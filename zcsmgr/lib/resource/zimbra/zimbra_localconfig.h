@@ -10,6 +10,10 @@
 /* Returns the text of the file, which is valid until the next call; "" if it cannot be read. */
 const char *zimbra_localconfig_read(const struct zimbra_config *zimbra);
 
+/* Finds the value of a key in that text, without the white space around it. Returns 0, or -1 if
+   it is missing, empty or too long. */
+int zimbra_localconfig_value(const char *xml, const char *key, char *value, size_t size);
+
 /* Finds zimbra_server_hostname in that text. Returns 0, or -1 if it is missing or too long. */
 int zimbra_localconfig_server_name(const char *xml, char *name, size_t size);
 

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "zimbra_checks.h"
+#include "zimbra_ldap_monitor.h"
 #include "zimbra_operator.h"
 #include "zimbra_process.h"
 
@@ -47,6 +48,8 @@ enum outcome zimbra_probe(struct driver_context *context)
 		return OUTCOME_UP;
 	}
 	driver_say(context, "%u processes, health check failed: %s", count, failing);
+	if (zimbra_ldap_is_lost(context) && zimbra_checks_all_listen(context, NULL))
+		return OUTCOME_UP;
 	/* A server that only times out is running, and one that an administrator is restarting will
 	   come back. The monitor checks both, with a longer timeout. */
 	if (late || !zimbra_operator_at_work(context, command))

@@ -8,6 +8,7 @@
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
 #include "zimbra_last_start.h"
+#include "zimbra_ldap_monitor.h"
 #include "zimbra_localconfig.h"
 #include "zimbra_operator.h"
 #include "zimbra_parallel.h"
@@ -112,7 +113,7 @@ static bool ends_in_time(const struct driver_context *context)
 /*
  * Waits until all servers answer. They may do so after zmcontrol has failed, because it gives up on
  * the mail store before the store is up. Waiting ends early if no process is left, or if zmcontrol
- * has failed and the processes that are left do nothing.
+ * has failed or LDAP was lost, and the processes that are left do nothing.
  */
 static enum outcome wait_for_answers(struct zimbra_progress *progress, int code, char *output)
 {
@@ -133,7 +134,8 @@ static enum outcome wait_for_answers(struct zimbra_progress *progress, int code,
 			rest = (struct rest){0}; /* on a slow disk it needs little processor time */
 		if (is_over ? ends_in_time(context) : zimbra_process_find(context)->count == 0)
 			return start_failed(context, "no Zimbra process is running", code, output);
-		if (is_over || (code != 0 && rested_ms(&rest, context) >= idle_ms)) {
+		if (is_over ||
+		    ((code != 0 || progress->lost_ldap) && rested_ms(&rest, context) >= idle_ms)) {
 			snprintf(what, sizeof(what), "health check failed: %s", failing);
 			return start_failed(context, what, code, output);
 		}
@@ -231,6 +233,8 @@ enum outcome zimbra_start(struct driver_context *context)
 
 	if (!can_start(context))
 		return OUTCOME_FAILED;
+	if (zimbra_ldap_has_delayed(context))
+		return OUTCOME_POSTPONED;
 	wait_for_operator(context, zimbra_left_ms(context) / OPERATOR_SHARE);
 	if (zimbra_probe(context) == OUTCOME_UP) {
 		prepare_next_start(context);
@@ -248,5 +252,8 @@ enum outcome zimbra_start(struct driver_context *context)
 		zimbra_localconfig_explain_damage(context);
 	zimbra_parallel_close(&parallel);
 	zimbra_progress_end(&progress);
+	/* mailboxd exits if LDAP goes during its start, even if LDAP is back by now. */
+	if (outcome != OUTCOME_OK && (zimbra_ldap_has_delayed(context) || progress.lost_ldap))
+		return OUTCOME_POSTPONED;
 	return outcome;
 }

@@ -5,6 +5,7 @@
 #include "zimbra_control.h"
 #include "zimbra_installed.h"
 #include "zimbra_last_start.h"
+#include "zimbra_ldap.h"
 #include "zimbra_names.h"
 #include "zimbra_parallel.h"
 #include "zimbra_validate_data.h"
@@ -91,6 +92,7 @@ static void validate_start(const struct driver_context *context, struct driver_r
 void zimbra_validate_preflight(struct driver_context *context, struct driver_report *report)
 {
 	validate_user(context, report);
+	zimbra_ldap_validate(context, report);
 	if (!context->is_active && !zimbra_control_exists(context, NULL, 0))
 		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 }
@@ -101,6 +103,7 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 	validate_boot_service(report);
 	validate_directory(context, report);
 	zimbra_names_validate(context, report);
+	zimbra_ldap_validate(context, report);
 	if (!zimbra_control_exists(context, NULL, 0)) {
 		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 		return;

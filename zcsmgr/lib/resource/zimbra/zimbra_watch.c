@@ -7,6 +7,7 @@
 #include "zimbra_checks.h"
 #include "zimbra_control.h"
 #include "zimbra_file_sync.h"
+#include "zimbra_ldap_monitor.h"
 #include "zimbra_operator.h"
 #include "zimbra_process.h"
 
@@ -63,7 +64,8 @@ struct watching {
 	struct zimbra_checks_memory memory;
 	uint32_t recheck_ms;	  /* 0: no server has died since all was well */
 	uint64_t silent_since_ms; /* when a server began to time out; 0: none does */
-	uint64_t operator_ms;	  /* when an administrator's command was seen; 0: not lately */
+	uint64_t no_ldap_ms;  /* when a check last failed while no LDAP server answered; 0: never */
+	uint64_t operator_ms; /* when an administrator's command was seen; 0: not lately */
 };
 
 static int report_verdict(struct watching *watching, enum verdict verdict)
@@ -201,6 +203,24 @@ static enum verdict tolerate_timeout(struct watching *watching, enum verdict ver
 		       : VERDICT_TIMEOUT;
 }
 
+/* Without LDAP, mailboxd's greetings hang or fail, and it could not start again. So only a dead
+   server counts, until mailboxd has had monitor_timeout to reconnect. */
+static enum verdict tolerate_lost_ldap(struct watching *watching, enum verdict verdict)
+{
+	struct driver_context *context = watching->context;
+
+	if (verdict != VERDICT_FAILED && verdict != VERDICT_TIMEOUT)
+		return verdict;
+	if (zimbra_ldap_is_lost(context))
+		watching->no_ldap_ms = monotonic_ms();
+	if (watching->no_ldap_ms == 0 ||
+	    monotonic_ms() >= watching->no_ldap_ms + context->resource->monitor_timeout_ms ||
+	    !zimbra_checks_all_listen(context, &watching->memory))
+		return verdict;
+	driver_say_more(context, "Zimbra waits for LDAP, so a restart would not help");
+	return VERDICT_OK;
+}
+
 /* When the checks pass again, the list of stopped parts is probably out of date. */
 static void renew_status(struct watching *watching)
 {
@@ -227,6 +247,7 @@ static int check(struct watching *watching)
 		zimbra_checks_read_roles(watching->context, &watching->memory);
 	renew_status(watching);
 	watching->last = tolerate_operator(watching, watching->last);
+	watching->last = tolerate_lost_ldap(watching, watching->last);
 	watching->last = tolerate_timeout(watching, watching->last, begun_ms);
 	append_status(watching);
 	if (watching->recheck_ms != 0 && watching->recheck_ms < interval_ms) {
@@ -296,6 +317,8 @@ static int status_ended(struct watching *watching)
 
 	if (!forked_finish(&watching->status, &result, sizeof(result)))
 		return 0; /* it was killed, and will run again later */
+	if (result.code != 0 && zimbra_ldap_is_lost(context))
+		return 0; /* zmcontrol needs LDAP, too */
 	if (result.code != PROGRAM_TIMEOUT)
 		zimbra_checks_read_roles(context, &watching->memory);
 	result.text[sizeof(result.text) - 1] = '\0';

@@ -6,6 +6,7 @@
 #include "clocks.h"
 #include "health_endpoints.h"
 #include "zimbra_installed.h"
+#include "zimbra_ldap_monitor.h"
 #include "zimbra_timing.h"
 
 enum {
@@ -141,6 +142,7 @@ void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set)
 	zimbra_servers_each(server, silent)
 		if (part_of(server)->answered)
 			zimbra_progress_set(progress, ZIMBRA_BIT(server), SERVER_UP);
+	progress->lost_ldap = progress->lost_ldap || zimbra_ldap_is_lost(progress->context);
 	follow_recovery(progress);
 }
 

@@ -15,6 +15,7 @@ struct zimbra_progress {
 	struct driver_context *context;
 	uint32_t enabled;
 	bool quiet;			  /* the states of the servers are not reported */
+	bool lost_ldap;			  /* no LDAP server answered at some time */
 	uint32_t in_state[SERVER_STATES]; /* the set of servers in each state */
 	uint64_t probed_ms[ZIMBRA_SERVERS];
 	struct zimbra_recovery recovery;
