@@ -18,6 +18,13 @@ bool update_is_due(struct core *core, uint64_t at_ms)
 	return false;
 }
 
+bool update_has_lasted(struct core *core, bool holds, uint64_t *since_ms, uint64_t time_ms)
+{
+	if (!holds || *since_ms == 0)
+		*since_ms = holds ? core->now_ms : 0;
+	return holds && update_is_due(core, *since_ms + time_ms);
+}
+
 struct reason update_reason(const struct core *core, enum reason_code code,
 			    const struct service *service, int resource, int node, uint64_t number)
 {

@@ -8,6 +8,9 @@
 void update_wake(struct core *core, uint64_t at_ms);
 /* Whether `at_ms` has come. If not, requests a step at that time. */
 bool update_is_due(struct core *core, uint64_t at_ms);
+/* Whether a condition has held for `time_ms` without a break. Call it in every step. *since_ms is
+   when the condition began; 0 while it does not hold. */
+bool update_has_lasted(struct core *core, bool holds, uint64_t *since_ms, uint64_t time_ms);
 /* Adds an event to the event log. Pass NULL for no service, CORE_NONE for no resource or node. */
 void update_record(struct core *core, enum reason_code code, const struct service *service,
 		   int resource, int node, uint64_t number);

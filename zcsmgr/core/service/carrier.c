@@ -61,13 +61,8 @@ static bool is_better_elsewhere(const struct core *core, const struct service *s
 
 bool carrier_must_move(struct core *core, struct service *service)
 {
-	if (!is_better_elsewhere(core, service)) {
-		service->carrier.worse_ms = 0;
-		return false;
-	}
-	if (service->carrier.worse_ms == 0)
-		service->carrier.worse_ms = core->now_ms;
-	return update_is_due(core, service->carrier.worse_ms + service->config->carrier_grace_ms);
+	return update_has_lasted(core, is_better_elsewhere(core, service),
+				 &service->carrier.worse_ms, service->config->carrier_grace_ms);
 }
 
 void carrier_forget_gateway(struct core *core)

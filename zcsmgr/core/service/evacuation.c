@@ -34,14 +34,11 @@ static bool is_on_the_other_disk(const struct core *core, const struct service *
    shared storage fails and returns below both nodes at nearly the same time. */
 static bool has_lost_system_disk(struct core *core, struct service *service)
 {
-	if (!core->store.failed || service->local.phase != PHASE_ACTIVE || !view_settled(core) ||
-	    election_other(core, service, core->self) == CORE_NONE) {
-		service->evacuation.worse_ms = 0;
-		return false;
-	}
-	if (service->evacuation.worse_ms == 0)
-		service->evacuation.worse_ms = core->now_ms;
-	return update_is_due(core, service->evacuation.worse_ms + STORE_GRACE_MS);
+	bool is_worse = core->store.failed && service->local.phase == PHASE_ACTIVE &&
+			view_settled(core) &&
+			election_other(core, service, core->self) != CORE_NONE;
+
+	return update_has_lasted(core, is_worse, &service->evacuation.worse_ms, STORE_GRACE_MS);
 }
 
 static enum reason_code reason_to_leave(const struct core *core, const struct service *service,

@@ -216,15 +216,9 @@ static void unban(struct core *core, struct service *service)
 
 void failures_lift_ban(struct core *core, struct service *service)
 {
-	if (!service->durable->barred)
-		return;
-	if (!is_active(core, service)) {
-		service->failures.well_ms = 0;
-		return;
-	}
-	if (service->failures.well_ms == 0)
-		service->failures.well_ms = core->now_ms;
-	if (!update_is_due(core, service->failures.well_ms + ban_ms(service)))
+	if (!service->durable->barred ||
+	    !update_has_lasted(core, is_active(core, service), &service->failures.well_ms,
+			       ban_ms(service)))
 		return;
 	service->failures.well_ms = 0;
 	service->failures.unbanned_ms = core->now_ms;

@@ -42,14 +42,12 @@ void handover_end_standby(struct core *core, int node)
    the command ends it sooner (command_node.c), which also works if this daemon is an older one. */
 static void consider_lost_target(struct core *core, struct service *service)
 {
-	if (core->self == CORE_NONE || service->handover.origin != core->settings.nodeid ||
-	    intent_standby_of(core, core->self) != STANDBY_PLAIN ||
-	    election_other(core, service, core->self) != CORE_NONE)
-		service->handover.stranded_ms = 0;
-	else if (service->handover.stranded_ms == 0)
-		service->handover.stranded_ms = core->now_ms;
-	if (service->handover.stranded_ms != 0 &&
-	    update_is_due(core, service->handover.stranded_ms + STRANDED_MS))
+	bool is_stranded = core->self != CORE_NONE &&
+			   service->handover.origin == core->settings.nodeid &&
+			   intent_standby_of(core, core->self) == STANDBY_PLAIN &&
+			   election_other(core, service, core->self) == CORE_NONE;
+
+	if (update_has_lasted(core, is_stranded, &service->handover.stranded_ms, STRANDED_MS))
 		handover_end_standby(core, core->self);
 }
 

@@ -64,13 +64,9 @@ enum reason_code needs_must_move(struct core *core, struct service *service)
 {
 	enum reason_code reason = find_lack(core, service);
 
-	if (reason == REASON_NONE) {
-		service->needs.worse_ms = 0;
-		return reason;
-	}
-	if (service->needs.worse_ms == 0)
-		service->needs.worse_ms = core->now_ms;
-	return update_is_due(core, service->needs.worse_ms + GRACE_MS) ? reason : REASON_NONE;
+	return update_has_lasted(core, reason != REASON_NONE, &service->needs.worse_ms, GRACE_MS)
+		       ? reason
+		       : REASON_NONE;
 }
 
 void needs_reconfigure(struct service *service, const struct service_config *config)
