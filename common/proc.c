@@ -162,16 +162,3 @@ void proc_signal(int process, pid_t pid, int number)
 	if (number != SIGKILL && faccessat(process, "stat", F_OK, 0) == 0)
 		kill(pid, SIGCONT);
 }
-
-int proc_close_from(int first)
-{
-	DIR *directory = opendir("/proc/self/fd");
-	int fd;
-
-	if (!directory)
-		return -1;
-	proc_each_in(fd, directory)
-		if (fd >= first && fd != dirfd(directory))
-			close(fd);
-	return 0;
-}

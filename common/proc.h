@@ -64,11 +64,6 @@ bool proc_has_line_at(int process, const char *file, bool (*matches)(const char 
  */
 void proc_signal(int process, pid_t pid, int number);
 
-/* Closes all descriptors of this process from `first` on. It finds them in /proc: close_range()
-   came with Linux 5.9, and half a million calls of close() would be too many. Returns 0, or -1 with
-   errno. */
-int proc_close_from(int first);
-
 /* ---- for these loops, and for unit tests ---- */
 
 DIR *proc_files(pid_t pid);

@@ -59,7 +59,7 @@ static void exec_program(const struct program *program, int input, int output)
 	if (dup2(input, STDIN_FILENO) < 0 || dup2(output, STDOUT_FILENO) < 0 ||
 	    dup2(output, STDERR_FILENO) < 0)
 		_exit(EXIT_PREPARE);
-	if (proc_close_from(STDERR_FILENO + 1) != 0 ||
+	if (program_close_from(STDERR_FILENO + 1) != 0 ||
 	    (program->cgroup && cgroup_enter(program->cgroup) != 0))
 		_exit(EXIT_PREPARE);
 	if (program->prepare && program->prepare(program->data) != 0)
@@ -274,4 +274,17 @@ int program_read(const char *const *argv, uint32_t timeout_ms, char *output, siz
 	};
 
 	return program_run(&program);
+}
+
+int program_close_from(int first)
+{
+	DIR *directory = opendir("/proc/self/fd");
+	int fd;
+
+	if (!directory)
+		return -1;
+	proc_each_in(fd, directory)
+		if (fd >= first && fd != dirfd(directory))
+			close(fd);
+	return 0;
 }

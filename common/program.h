@@ -49,4 +49,9 @@ pid_t program_launch(const struct program *program, int output);
 /* program_run() for a program that needs nothing but arguments. */
 int program_read(const char *const *argv, uint32_t timeout_ms, char *output, size_t size);
 
+/* Closes all descriptors of this process from `first` on. It finds them in /proc: close_range()
+   came with Linux 5.9, and half a million calls of close() would be too many. Returns 0, or -1 with
+   errno. */
+int program_close_from(int first);
+
 #endif

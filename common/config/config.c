@@ -72,24 +72,6 @@ bool config_serves(const struct config *config, const char *node)
 	return false;
 }
 
-const struct address_config *config_site_vip(const struct service_config *service)
-{
-	config_each_resource(resource, service, RESOURCE_ADDRESS)
-		if (resource->address.by_node)
-			return &resource->address;
-	return NULL;
-}
-
-const char *config_ocf_option(const struct ocf_config *ocf, const char *name)
-{
-	size_t length = strlen(name);
-
-	config_each(option, ocf->options)
-		if (strncmp(option, name, length) == 0 && option[length] == '=')
-			return option + length + 1;
-	return NULL;
-}
-
 bool config_updates_dns(const struct resource_config *resource)
 {
 	return resource->type == RESOURCE_OCF && strcmp(resource->ocf.agent, CONFIG_DNS_AGENT) == 0;
@@ -161,25 +143,9 @@ const struct resource_config *config_next_resource(const struct service_config *
 	return NULL;
 }
 
-bool config_has_type(const struct config *config, enum resource_type type)
-{
-	for (unsigned i = 0; i < config->service_count; i++)
-		if (config_next_resource(&config->services[i], type, NULL))
-			return true;
-	return false;
-}
-
 bool config_is_drbd_device(const char *device)
 {
 	return strncmp(device, "/dev/drbd", strlen("/dev/drbd")) == 0;
-}
-
-bool config_is_on_storage(const struct service_config *service, const char *path)
-{
-	config_each_resource(resource, service, RESOURCE_FILESYSTEM)
-		if (config_lies_in(path, resource->filesystem.directory))
-			return true;
-	return false;
 }
 
 uint32_t config_sign_of_life_ms(const struct resource_config *resource)

@@ -88,21 +88,6 @@ bool config_guard_path(const char *path, char *place, size_t size)
 	       (!realpath(path, real) || guard_all(real, place, size));
 }
 
-bool config_guard_program(const char *name, char *place, size_t size)
-{
-	const char *folders = getenv("PATH");
-	char all[PATH_MAX], path[PATH_MAX], *rest = all, *folder;
-
-	if (strchr(name, '/'))
-		return config_guard_path(name, place, size);
-	snprintf(all, sizeof(all), "%s", folders ? folders : "");
-	while ((folder = strsep(&rest, ":")) != NULL)
-		if (snprintf(path, sizeof(path), "%s/%s", folder, name) < PATH_MAX &&
-		    access(path, X_OK) == 0)
-			return config_guard_path(path, place, size);
-	return true;
-}
-
 /* ---- the configuration ---------------------------------------------------------------------- */
 
 enum config_exposure config_guard_file(const struct config *config, char *text, size_t size)

@@ -15,7 +15,7 @@
 #include "local_facts.h"
 #include "names.h"
 #include "output.h"
-#include "proc.h"
+#include "program.h"
 #include "progress.h"
 
 #define CONFIG "/etc/zcsmgr/zcsmgr.conf"
@@ -343,7 +343,7 @@ void client_leave_directory(const struct cli_options *options, int first_fd)
 	if (options->socket && options->socket[0] != '/')
 		return;
 	signal(SIGHUP, SIG_IGN);
-	proc_close_from(first_fd);
+	program_close_from(first_fd);
 	if (chdir("/") != 0)
 		return; /* harmless: the working directory stays */
 }

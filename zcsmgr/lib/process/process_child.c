@@ -14,8 +14,8 @@
 
 #include "clocks.h"
 #include "operation.h"
-#include "proc.h"
 #include "process.h"
+#include "program.h"
 
 static struct process_repeats *own_repeats; /* NULL: this process sends every record */
 
@@ -64,7 +64,7 @@ static int reset_descriptors(int fd)
 	null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	if (null < 0 || dup2(null, STDIN_FILENO) < 0 || dup2(null, STDOUT_FILENO) < 0)
 		return -1;
-	return proc_close_from(PROCESS_FD + 1);
+	return program_close_from(PROCESS_FD + 1);
 }
 
 void process_begin(const char *name, const char *cgroup, int fd, struct process_repeats *repeats)
