@@ -47,8 +47,7 @@ static void merge_intents(struct core *core, const struct message *message)
 {
 	bool changed = false;
 
-	for (unsigned i = 0; i < message->service_count; i++) {
-		const struct message_service *report = &message->services[i];
+	array_each(report, message->services, message->service_count) {
 		struct service *service = model_service(core, report->name);
 
 		if (!service)
@@ -98,8 +97,7 @@ static void receive_services(struct core *core, int node, const struct message *
 			service->reported.by[node].storage.link == STORAGE_CONNECTED;
 		service->reported.by[node] = (struct service_state){0};
 	}
-	for (unsigned i = 0; i < message->service_count; i++) {
-		const struct message_service *report = &message->services[i];
+	array_each(report, message->services, message->service_count) {
 		struct service *service = model_service(core, report->name);
 
 		if (!service)

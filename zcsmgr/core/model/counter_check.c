@@ -78,9 +78,7 @@ void counter_check_forget(struct core *core)
 {
 	bool any = false;
 
-	for (unsigned i = 0; i < core->durable.service_count; i++) {
-		struct core_durable_service *service = &core->durable.services[i];
-
+	array_each(service, core->durable.services, core->durable.service_count) {
 		any |= forget_epoch(&service->epoch, 0);
 		any |= forget_epoch(&service->held_epoch, 1); /* the claim itself is real */
 		any |= forget_sequence(&service->target);

@@ -67,8 +67,7 @@ void unfinished_fencing_recall(const struct context *context)
 	json_t *records = journal_history(context->journal, NULL, JOURNAL_RECORDS,
 					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 
-	for (unsigned i = 0; i < context->settings.node_count; i++) {
-		const struct core_node *node = &context->settings.nodes[i];
+	array_each(node, context->settings.nodes, context->settings.node_count) {
 		double since = wall_time() - REMEMBERED_S;
 		char path[STAMP_PATH_SIZE];
 		struct stat status;

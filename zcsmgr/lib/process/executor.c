@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <poll.h>
-#include <qb/qblog.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>

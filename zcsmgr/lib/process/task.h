@@ -34,7 +34,6 @@ enum task_kind {
 	/* These run zcsmgr-check, and report its output in pieces, as lines. */
 	TASK_HOST_CHECK, /* checks this host against the configuration file `target` */
 	TASK_COMPARISON, /* evaluates the reports of all nodes in `input` */
-	TASK_KINDS,
 };
 
 /* An operation on a resource. The fields are those of driver.h. */
