@@ -7,6 +7,7 @@ from typing import Dict, List
 
 from base.host import Host
 from verbs.zimbra_update import history
+from verbs.zimbra_update.contents import INSTALLING
 from zimbra.zimbra import HOME, as_user, numbers
 
 Formats = Dict[str, str]  # by a name for people; empty if unknown
@@ -27,7 +28,8 @@ def _of_programs(host: Host, versions: Dict[str, str]) -> Formats:
 def look(host: Host, versions: Dict[str, str]) -> Formats:
     """versions: of the replica's packages. The installer converts nothing before its setup begins."""
     session = history.text(host).rpartition("INSTALL SESSION START")[2]
-    found = _of_programs(host, versions) if "CONFIG SESSION" in session or not session else {}
+    has_not_run = versions.get(history.CORE) == INSTALLING and "CONFIG SESSION" not in session
+    found = {} if has_not_run else _of_programs(host, versions)
     answer = host.attempt(*as_user("timeout", "20", "mysql", "--skip-column-names", "-e", QUERY)).output
     found.update(re.findall(r"^((?:db|index)\.version)\t(\d+)$", answer, re.M))
     found["mysql_upgrade_info"] = _series(host.text(f"{HOME}/db/data/mysql_upgrade_info"))
