@@ -189,7 +189,7 @@ set_tests_properties(lab.advice lab.agents lab.crash_mailbox lab.driver lab.fail
 	lab.qdevice lab.reach lab.readiness lab.replica_lease lab.rollback lab.setup_guards lab.slow_bmcs
 	lab.stall_grace lab.upgrade lab.zimbra lab.zimbra_races PROPERTIES ${long})
 foreach(manager apt dnf)
-	foreach(theme update_guards update_orders update_undo)
+	foreach(theme update_guards update_orders update_scripts update_undo)
 		add_pytest(lab.${theme}.${manager} lab lab/cases test_${theme}.py)
 		set_property(TEST lab.${theme}.${manager} APPEND PROPERTY ENVIRONMENT PACKAGE_MANAGER=${manager})
 	endforeach()

@@ -4,7 +4,11 @@
 The packages have the names and dependencies of Zimbra's, and their scripts ignore errors as Zimbra's do.
 Each patch or release has the next number, which is the version of its packages, and is in the names of its
 jars. While /run/lab/POINT-hang exists, a script waits at that point, and creates /run/lab/POINT-hangs.
-The points are purge and unpack, both in the installer, and postinst, in zimbra-patch."""
+The points are purge and unpack, both in the installer; postinst, in zimbra-patch; and configrewrite, in
+zimbra-postfix. While /run/lab/postinst-fails exists, the script of zimbra-patch fails.
+
+As in Zimbra's published scripts, a fix is copied from lib/patches with the time of its build, also over a
+file of another package, and zmfixperms changes the owner of all programs."""
 
 import dataclasses
 import os
@@ -19,6 +23,7 @@ import description
 
 HERE = pathlib.Path(__file__).resolve().parent
 HOME = "/opt/zimbra"
+MAIN_CF = f"{HOME}/common/conf/main.cf"
 Path = Union[str, pathlib.Path]
 Files = Mapping[str, Union[str, pathlib.Path]]  # by absolute name: the text, or a file or tree to copy
 
@@ -39,7 +44,9 @@ update-rc.d zimbra defaults
 chown zimbra:zimbra {HOME}/conf {HOME}/conf/localconfig.xml
 """
 PATCH_POSTINST = f"""
-cp {HOME}/lib/patches/patch-level {HOME}/lib/patch-level
+[ ! -e /run/lab/postinst-fails ] || exit 1
+cp -af {HOME}/lib/patches/patch-level {HOME}/lib/patch-level
+chown -R root:root {HOME}/lib
 [ ! -e /run/lab/postinst-needs-zimbra ] || su - zimbra -c '{HOME}/bin/zmcontrol status'
 """
 
@@ -55,6 +62,12 @@ class Package:
     files: Files = dataclasses.field(default_factory=dict)
     depends: Sequence[str] = ()  # NAME, or "NAME (>= VERSION)"
     scripts: Mapping[str, str] = dataclasses.field(default_factory=dict)  # by dpkg's names
+
+
+def postfix(version: str) -> Package:
+    """main.cf is no configuration file to dpkg or rpm. The script waits where zmconfigd would repair it."""
+    return Package("zimbra-postfix", version, {MAIN_CF: f"# the defaults of Postfix {version}\n"},
+                   ["zimbra-base"], {"postinst": hang_at("configrewrite")})
 
 
 def _run(*argv: Path, cwd: Optional[Path] = None) -> str:
@@ -195,6 +208,10 @@ class Publisher:
         return Package("zimbra-core", version, {**files, **self._core_files},
                        ["zimbra-core-components", "zimbra-common-core-libs", "zimbra-common-mbox-conf"],
                        {"preinst": hang_at("unpack"), "postinst": CORE_POSTINST})
+
+    def publish_core(self) -> None:
+        """As a community repository does, which has the packages of the releases too."""
+        self.publish(self._core(("." if self.kind == "deb" else "_").join(["10.99.0", "GA", "4999"])))
 
     def _role(self, name: str, version: str) -> Package:
         if name == "zimbra-core":

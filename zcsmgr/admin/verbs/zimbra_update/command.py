@@ -24,6 +24,8 @@ LOGROTATE = "/etc/logrotate.d/zimbra"
 QUERY_LOCK = "/run/zcsmgr-packages.lock"  # host_packages.c says why
 # Zimbra's installer kills processes by their user, and the service may fail over to this node meanwhile.
 OWN_PROCESSES = ["flock", "--wait", "60", QUERY_LOCK, "unshare", "--pid", "--fork", "--mount-proc"]
+# su would send a PID of that namespace to logind, which takes it for one of the node's.
+WITHOUT_BUS = ["sh", "-ec", '[ ! -d /run/dbus ] || mount -t tmpfs none /run/dbus; exec "$@"', "sh"]
 WAY_BACK = "`zcsmgr zimbra-update --undo` puts the earlier programs back"
 ADDED, HIDDEN = " # zcsmgr zimbra-update", "#zcsmgr zimbra-update: "  # in /etc/hosts
 
@@ -85,10 +87,11 @@ class Update:
             peer = peers.connect(self._console, host, source, options.login or "")
             with self._console.busy(f"Copying {PACKAGE_FILES} from {peer.name}"):
                 prepare.copy_package_files(host, peer)
+        localconfig.require_unconfigured(host)
         contents.remember_own_files(host)
         host.run("mkdir", "-p", HOME)  # Removing the packages removes the empty mount point too.
         host.write(QUERY_LOCK, "", 0o600)
-        packages = Packages(host, self._console, OWN_PROCESSES)
+        packages = Packages(host, self._console, OWN_PROCESSES + WITHOUT_BUS)
         rules = host.text(LOGROTATE)  # zimbra-core installs placeholders, which nothing fills in here.
         try:
             with private_mounts.entered(host, self._service.all_layouts), packages.released():
@@ -150,8 +153,9 @@ class Update:
         packages.repair()
         record.expect(database.files_in(host, packages.download(more) if archives is None else archives))
         record.save()
-        packages.patch(more)
-        packages.reinstall(record.left_out())
+        with packages.sparing_postfix():
+            packages.patch(more)
+            packages.reinstall(record.left_out())
 
     def _upgrade(self, packages: Packages, record: contents.Record, installer: Installer) -> None:
         with _named_as_server(self._host, cluster.resources([self._service.layout], "address")[0]["ip"]):
@@ -188,6 +192,7 @@ class Update:
             service.take_out_of_control()
         if copy.state:
             copy.save(new={**copy.state["new"], **offered})
+        transaction = packages.last_transaction()
         with self._handed_back_if_unchanged(record, copy):
             if self._installer:
                 self._upgrade(packages, record, self._installer)
@@ -195,7 +200,11 @@ class Update:
                 self._patch(packages, record, archives)
         localconfig.preserve(host)
         zimbra.disable_boot_service(host).apply()
-        record.finish()
+        failed = packages.failed_scripts(transaction)
+        record.finish(failed)
+        if failed:
+            raise Failure(f"the script of {', '.join(failed)} has failed. Fix the cause, and repeat "
+                          "the command")
         if not record.left_out():
             copy.close(self._console, record.versions)
         return record

@@ -76,21 +76,23 @@ class Record:
         if not self.versions or not self._files:
             self._examine(release)
 
-    def _has_files(self, name: str) -> bool:
-        """A file that is newer than its package was changed on purpose, as by a patch's script."""
+    def _has_files(self, name: str, packaged: Set[str]) -> bool:
+        """A file that is newer than its package, or a fix, was changed on purpose."""
         different = list(filter(program_files.is_program, database.different_files(self._host, name)))
         found = program_files.look(different)
-        return all(path in found and found[path][1] >= self._unpacked.get(name, 0) for path in different)
+        return all(path in found and (found[path][1] >= self._unpacked.get(name, 0) or
+                                      program_files.is_fix(path, packaged - {path})) for path in different)
 
     def _examine(self, release: Dict[str, str]) -> None:
         """A version of the package database needs evidence: the installer's history, or the checksums."""
+        own = _merged(read(self._host, FORMER_FILES, list), database.files(self._host))
+        packaged = _paths(own, own)
         for name, version in zimbra.packages(self._host).items():
             if self.versions.get(name, version) == version:
-                is_proved = release.get(name) == version or self._has_files(name)
+                is_proved = release.get(name) == version or self._has_files(name, packaged)
                 self.versions[name] = version if is_proved else OTHER
         if CORE in release and not self.is_interrupted:
             self.versions[CORE] = release[CORE]
-        own = _merged(read(self._host, FORMER_FILES, list), database.files(self._host))
         self._files = _merged(self._files, own)
 
     def require_same_release(self) -> None:
@@ -151,9 +153,11 @@ class Record:
         program_files.delete_obsolete(_paths(self._files, changed), _paths(files, files), self._began)
         return {**{name: self.versions.get(name, OTHER) for name in kept}, **current}, files
 
-    def finish(self) -> None:
+    def finish(self, failed: List[str]) -> None:
+        """failed: the packages whose script has failed. The next update installs them again."""
         host = self._host
         self.versions, self._files = self.delete_obsolete()
+        self.versions.update({name: OTHER for name in failed if name in self.versions})
         host.run("sync", "--file-system", HOME, timeout_s=SLOW_COMMAND_S)  # dpkg does not sync its renames.
         self.save()
         host.remove(FORMER_FILES)

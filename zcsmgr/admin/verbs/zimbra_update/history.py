@@ -6,7 +6,7 @@ from typing import Dict
 from base.host import Host
 from zimbra.zimbra import HOME, numbers
 
-CORE = "zimbra-core"  # Only a release has it, not the repository.
+CORE = "zimbra-core"  # Only the installer may change it; see Packages.download().
 INSTALLED, CONFIGURED = "INSTALL SESSION COMPLETE", "CONFIGURED END"
 
 

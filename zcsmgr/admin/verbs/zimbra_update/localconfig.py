@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """zimbra-common-mbox-conf overwrites localconfig.xml, which has all passwords, with a file without keys."""
+import re
+
 from base.host import Host
 from base.outcome import Refusal
-from zimbra.zimbra import HOME, USER, as_user
+from zimbra.zimbra import HOME, PACKAGE_FILES, USER, as_user
 
 FILE = f"{HOME}/conf/localconfig.xml"
 COPY = f"{FILE}.zcsmgr"  # The daemon keeps it too; see zimbra_localconfig.h.
@@ -11,6 +13,14 @@ COPY = f"{FILE}.zcsmgr"  # The daemon keeps it too; see zimbra_localconfig.h.
 def _read(host: Host, path: str) -> str:
     text = host.attempt(*as_user("cat", path)).output
     return text if '"zimbra_server_hostname"' in text and "</localconfig>" in text else ""
+
+
+def require_unconfigured(host: Host) -> None:
+    """With a server's passwords, the standby's scripts and installer could change the shared LDAP."""
+    path = FILE.replace(HOME, PACKAGE_FILES)
+    if re.search(r'"ldap_(master_)?url">\s*<value>\s*ldap', host.text(path)):
+        raise Refusal(f"the standby's packages would reach the servers of a configured Zimbra. Move {path} "
+                      "away, and repeat the command")
 
 
 def preserve(host: Host) -> str:

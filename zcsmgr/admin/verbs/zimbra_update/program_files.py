@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The files below /opt/zimbra that are neither mail nor configuration, and the removal of obsolete ones."""
 import errno
+import filecmp
 import os
 import re
 import stat
@@ -14,6 +15,7 @@ from zimbra.zimbra import HOME, numbers
 DATA = re.compile(rf"{HOME}/(backup|data|db/data|index\d*|log|redolog|ssl|store\d*|(.*/)?(conf|etc))(/|$)")
 TEMPORARY = re.compile(r"(\.dpkg-(new|tmp)|;[0-9a-f]{8})$")  # left by an interrupted dpkg or rpm
 JAR_VERSION = re.compile(r"-\d[\d.v]*(\.[A-Za-z]+)?\.jar$")
+PATCHES = f"{HOME}/lib/patches/"
 NOT_OURS = (errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.ENOTEMPTY, errno.EBUSY)
 
 
@@ -30,6 +32,15 @@ def look(paths: Iterable[str]) -> Dict[str, Tuple[int, float]]:
             if not stat.S_ISDIR(facts.st_mode):
                 found[path] = (facts.st_ino, facts.st_mtime)
     return found
+
+
+def is_fix(path: str, packaged: Iterable[str]) -> bool:
+    """Whether a script has copied the file from lib/patches. `cp -a` keeps the time of the build."""
+    for source in (one for one in packaged if one.startswith(PATCHES)):
+        with suppress(OSError):
+            if os.path.getsize(path) and filecmp.cmp(source, path, shallow=False):
+                return True
+    return False
 
 
 @contextmanager
@@ -68,7 +79,7 @@ def _older_jars(present: Set[str], wanted: Set[str]) -> Set[str]:
 
 def delete_obsolete(former: Set[str], wanted: Set[str], began: float) -> None:
     """former, wanted: the paths of the earlier and of the current packages. A file that was written since
-    the time `began` comes from a package's script, and stays."""
+    the time `began`, or that is_fix(), comes from a package's script, and stays."""
     known = former | wanted
     real = {one: os.path.realpath(one) for one in {os.path.dirname(path) for path in known}}
     present: Set[str] = set()
@@ -78,4 +89,5 @@ def delete_obsolete(former: Set[str], wanted: Set[str], began: float) -> None:
     obsolete = {path for path in present if TEMPORARY.sub("", path) in known} | _older_jars(present, wanted)
     aliases = {f"{real[os.path.dirname(path)]}/{os.path.basename(path)}" for path in wanted}
     for path in sorted(filter(is_program, obsolete - wanted - aliases), reverse=True):
-        _delete(path, began)
+        if path.startswith(PATCHES) or TEMPORARY.search(path) or not is_fix(path, wanted):
+            _delete(path, began)
