@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The guards of tests/acceptance, and that it notices lost mail. The steps run in tests/vm."""
+"""The guards of tests/acceptance, and that it notices lost mail. The steps run in tests/vm and in the lab."""
 import os
 import pathlib
 import subprocess
@@ -12,8 +12,8 @@ from test_crash_test_clients import network, tls  # noqa: F401
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path += [str(TESTS), str(TESTS.parent / "zcsmgr/admin")]
-from lifecycle import questions  # noqa: E402
-from lifecycle.hosts import Failed  # noqa: E402
+from lifecycle import directory, questions  # noqa: E402
+from lifecycle.hosts import Failed, Host, eventually, require  # noqa: E402
 from lifecycle.load import Load  # noqa: E402
 from mailtest.account import Account  # noqa: E402
 
@@ -21,7 +21,11 @@ SETUP = ["--", "--address", "127.0.0.1/8", "--volume-group", "vg0", "--fence", "
 # It runs nothing. Each host has every program and file that it is asked about, and so is part of a pair.
 SSH = """#!/bin/bash
 echo "${@: -1}" >>commands
-case ${@: -1} in *uname* | *"command -v"*) echo "${@: -2:1}" ;; *) cat ;; esac
+case ${@: -1} in
+*uname* | *"command -v"*) echo "${@: -2:1}" ;;
+*SSH_CONNECTION*) echo 127.0.0.1 1024 127.0.0.1 22 ;;
+*) cat ;;
+esac
 """
 
 
@@ -62,8 +66,47 @@ def test_options_that_a_late_step_needs_are_demanded_at_once(refusal):
     assert "required: --volume-group, --fence" in refusal(*SETUP[:3])
 
 
-def test_the_offer_to_delete_the_mail_gets_no_answer():
-    question = questions.pending("\r\nWould you like to delete /opt/zimbra before installing? [N] ")
+def test_steps_and_options_for_several_servers_need_the_third_host(refusal):
+    for option in (["--power", "true"], ["--until", "ldap-hung"], ["--from", "boot-orders"]):
+        assert "need --third-host" in refusal(*option, *SETUP)
+    assert "two hosts have the same name" in refusal("--third-host", "braavos", *SETUP)
+    assert "On volantis it stops, blocks and freezes LDAP" in refusal("--third-host", "volantis", *SETUP)
+
+
+@pytest.fixture
+def host(tmp_path, monkeypatch):
+    """Its commands run here, in tmp_path."""
+    (tmp_path / "ssh").write_text('#!/bin/bash\neval "${@: -1}"\n')
+    (tmp_path / "ssh").chmod(0o755)
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    monkeypatch.chdir(tmp_path)
+    return Host("volantis", None)
+
+
+def test_a_fault_is_repaired_however_its_block_ends(host, tmp_path):
+    fault = tmp_path / "fault"
+    with pytest.raises(KeyboardInterrupt), host.impaired("touch fault", "false; rm fault", 600):
+        assert fault.exists()
+        raise KeyboardInterrupt
+    assert not fault.exists()
+    with pytest.raises(Failed, match="half done"):
+        with host.impaired("touch fault; echo half done; false", "rm fault", 600):
+            pass
+    assert not fault.exists()
+    with host.impaired("touch fault", "rm fault", 1):  # as if the connection hung
+        eventually(lambda: require(not fault.exists(), "the fault lasts"), 30)
+
+
+def test_differences_name_entries_and_attributes():
+    before = {"cn=a": {"cn": "1", "mail": "2", "sn": "3"}, "cn=b": {}, "cn=c": {"cn": "4"}}
+    after = {"cn=a": {"cn": "1", "mail": "5", "uid": "6"}, "cn=c": {"cn": "4"}}
+    assert directory.differences(before, after) == ["cn=a (mail, sn, uid)", "cn=b (the whole entry)"]
+
+
+@pytest.mark.parametrize("text", ["Would you like to delete /opt/zimbra before installing? [N] ",
+                                  "Password of astapor's fence device (Enter for none): "])
+def test_an_unexpected_question_is_noticed_and_gets_no_answer(text):
+    question = questions.pending(f"\r\n{text}")
     assert question and questions.answer(question, []) is None
 
 

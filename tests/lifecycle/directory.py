@@ -24,17 +24,19 @@ def urls(host: Host) -> list[str]:
     return list(dict.fromkeys(f"{setting(host, 'ldap_url')} {setting(host, 'ldap_master_url')}".split()))
 
 
-def has_own_ldap(host: Host) -> bool:
-    return setting(host, "zimbra_server_hostname") in (urlsplit(url).hostname for url in urls(host))
+def is_among(host: Host, key: str) -> bool:
+    """Whether the server itself is among the LDAP servers of that setting."""
+    names = [urlsplit(url).hostname for url in setting(host, key).split()]
+    return setting(host, "zimbra_server_hostname") in names
 
 
 def _search(host: Host, url: str, *query: str, seconds: int = SEARCH_S) -> list[list[str]]:
-    """The lines of each entry. url: empty for the masters."""
-    found = host.ask_zimbra(f"""source /opt/zimbra/bin/zmshutil; zmsetvars; url={shlex.quote(url)}
-        [[ $ldap_starttls_supported != 1 || ${{url:=$ldap_master_url}} == ldaps:* ]] || tls=-ZZ
-        LDAPTLS_REQCERT=never timeout {seconds} ldapsearch -xLLL -o ldif-wrap=no $tls \\
-            -H "${{url:-$ldap_master_url}}" -D "$zimbra_ldap_userdn" -w "$zimbra_ldap_password" \\
-            {shlex.join(query)}""", "ldapsearch")
+    """The lines of each entry. url: empty for the servers that the host reads from."""
+    found = host.ask_zimbra(f"""source /opt/zimbra/bin/zmshutil; zmsetvars
+        url={shlex.quote(url) if url else "$ldap_url"}
+        [[ $ldap_starttls_supported != 1 || $url == ldaps:* ]] || tls=-ZZ
+        LDAPTLS_REQCERT=never timeout {seconds} ldapsearch -xLLL -o ldif-wrap=no $tls -H "$url" \\
+            -D "$zimbra_ldap_userdn" -w "$zimbra_ldap_password" {shlex.join(query)}""", "ldapsearch")
     return [entry.splitlines() for entry in found.split("\n\n") if entry]
 
 

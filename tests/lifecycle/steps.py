@@ -2,6 +2,7 @@
 """The steps of a Zimbra's life. Each types the manual's commands, checks their effect, and describes it.
 Procedures of several commands are read from the manual itself."""
 
+import re
 import secrets
 import shlex
 import time
@@ -9,12 +10,13 @@ from typing import Callable
 
 import manual
 from lifecycle import directory, outages, undo
-from lifecycle.hosts import COMMAND_S, Host, Untested, eventually, require
+from lifecycle.hosts import COMMAND_S, Host, Untested, as_zimbra, eventually, require
 from lifecycle.run import KEPT, Json, Run, adapted
 
 REPOSITORY = f"{KEPT}/restic"
 BACKUP_UNIT = "zcsmgr-backup@zimbra"
 PUBLISHED_S = 60
+EXPORT = "/opt/zimbra/data/tmp/ldap.bak"  # of `zmslapcat data/tmp`
 REPLICATED_S = 600  # A replica tries to reach its master once a minute.
 
 
@@ -33,7 +35,8 @@ def survey(run: Run) -> None:
     require(address, f"{options.vip} is not an address of {first.name}")
     if run.third:
         run.facts.update(server=directory.setting(first, "zimbra_server_hostname"),
-                         has_own_ldap=directory.has_own_ldap(first))
+                         has_own_ldap=directory.is_among(first, "ldap_url"),
+                         has_own_master=directory.is_among(first, "ldap_master_url"))
         directory.shared_entries(run.third, run.facts["server"])
     run.load.read_back(set(), seconds=0)  # tries the password once, since retries would lock the account
     run.facts.update(packages=packages, address=f"{address[3]} dev {address[1]}", date=time.strftime("%F"),
@@ -142,16 +145,16 @@ def back_up(run: Run) -> str:
 
 def _require_no_rehearsal(run: Run, standby: Host) -> str:
     """The container of a rehearsal reaches no other server."""
-    began, answer = time.monotonic(), run.zcsmgr("rehearse", standby)
+    began, answer = time.monotonic(), standby.ask('zcsmgr rehearse 2>&1 || echo "exit code $?"')
     seconds = time.monotonic() - began
-    require(answer["result"] == "refused" and "LDAP" in answer["text"], f"no refusal, but: {answer['text']}")
+    require(answer.endswith("exit code 1") and "LDAP" in answer, f"no refusal, but: {answer[-300:]}")
     require(not run.service().get("rehearsal"), "the status shows a rehearsal")
-    return f"refused after {seconds:.0f} s, since the server has no LDAP of its own"
+    return f"refused after {seconds:.0f} s, since the LDAP master is on another server"
 
 
 def rehearse(run: Run) -> str:
     standby, account = run.roles()[1], run.options.account
-    if run.third and not run.facts["has_own_ldap"]:
+    if run.third and not run.facts["has_own_master"]:
         return _require_no_rehearsal(run, standby)
     standby.write_secret(f"{KEPT}/mail-password", account.password)
     run.type(standby, shlex.join(["zcsmgr", "rehearse", "--mailbox", account.address,
@@ -179,6 +182,26 @@ def destroy(run: Run) -> str:
     return f"both replicas are erased, with {len(newer)} mails that came after the backup began"
 
 
+def _copy_export(source: Host, target: Host, path: str) -> None:
+    target.ask(f"umask 077; base64 -d >{path}", source.ask(f"base64 {EXPORT}"))
+
+
+def _keep_current_accounts(run: Run, line: str) -> None:
+    """Gives zimbra-after-restore the third host's directory. If the restored server is the only master, the
+    command prints how to reload the other servers; a repeated one only prints that again."""
+    first, third, file = run.first, run.other, f"{KEPT}/ldap.bak"
+    program, argument = line.split()
+    run.type(third, as_zimbra("libexec/zmslapcat data/tmp"))
+    run.once("copy", lambda: _copy_export(third, first, file))
+    line = f"{program} --ldap {file} {argument}"
+    run.type(first, line)
+    if advice := re.findall(r"^ {4}(\S.*(?:\n {8}.*)*)", first.ask(line), re.M):
+        export, reload = advice
+        run.type(first, export)
+        run.once("copy back", lambda: _copy_export(first, third, EXPORT))
+        run.type(third, reload, f"chown zimbra: {EXPORT}")
+
+
 def restore(run: Run) -> str:
     options = run.options
     values = {"/root/zcs-10.1": options.upgrade, "500G": f"{run.facts['size_mb']}M",
@@ -190,6 +213,8 @@ def restore(run: Run) -> str:
             shell += "; id=" + run.once(line, lambda: run.first.ask(f"{shell}; {line}; echo $id"))
         elif line.startswith("zcsmgr setup"):
             _adopt(run, options.upgrade, options.setup_after_restore)
+        elif "zimbra-after-restore" in line and run.facts.get("has_own_ldap"):
+            _keep_current_accounts(run, line)
         else:
             run.type(run.first, adapted(line, values), shell)
     _update(run, "patches")
@@ -212,7 +237,8 @@ def expected_mails(run: Run) -> set[int]:
 STEPS: dict[str, Callable[[Run], str]] = {
     "adopt": adopt, "power-cut": cut_power, "move": move, "ldap-stopped": outages.stop_ldap,
     "ldap-unreachable": outages.block_ldap, "ldap-hung": outages.hang_ldap,
-    "boot-orders": outages.boot_in_all_orders, "undo": undo.undo_bad_patch, "patch": patch,
+    "boot-orders": outages.boot_in_all_orders,
+    "patch": patch, "undo": undo.undo_bad_patch,  # A pending patch would be undone with the bad one.
     "upgrade": upgrade, "backup": back_up, "rehearse": rehearse, "destroy": destroy, "restore": restore,
     "ldap-agrees": compare_ldap_servers}
 WITH_THIRD_HOST = ("ldap-stopped", "ldap-unreachable", "ldap-hung", "boot-orders", "ldap-agrees")

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The step that installs a patch after which mailboxd does not start, and undoes it."""
 
+import re
+
 import manual
 from lifecycle.hosts import Failed, Host, Untested, require
 from lifecycle.run import Run
@@ -35,14 +37,16 @@ def undo_bad_patch(run: Run) -> str:
     def downtime_s(line: str) -> float:
         return run.once(line, lambda: run.load.downtime_s(port, lambda: run.type(active, line)))
 
+    undo_command, = re.findall(r"^ {4}(\S.*)$", manual.section("undoing-an-update"), re.M)
     restart_s = downtime_s("zcsmgr restart zimbra")
     run.once("restarted", run.await_ready)
     _install_bad_patch(run, roles)
     is_down = run.once("down", lambda: _move_fails(run, active, standby) and not run.load.can_log_in(port))
     require(is_down, "mailboxd runs in spite of the bad patch")
-    undo_s = downtime_s("zcsmgr zimbra-update --undo --yes")
-    serving = active if run.await_ready() == active.name else standby
-    require(serving.ask(checksum) == original, f"{LAUNCHER} is not the original")
+    undo_s = downtime_s(f"{undo_command} --yes")
+    if run.await_ready() != active.name:
+        run.type(active, f"zcsmgr move zimbra {active.name}")
+    require(active.ask(checksum) == original, f"{LAUNCHER} is not the original")
     for host in roles:
         run.type_script(host, "bad-patch", "withdraw")
     return f"downtime: undo {undo_s:.1f} s, restart {restart_s:.1f} s, ratio {undo_s / restart_s:.2f}"

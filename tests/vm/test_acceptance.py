@@ -70,16 +70,13 @@ def test_a_server_is_adopted_loses_power_and_moves(built):
     assert 0 < steps["adopt"]["mails"] < steps["power-cut"]["mails"] < steps["move"]["mails"]
 
 
-def test_a_bad_patch_is_undone(built):
-    with audited(built):
-        assert "ratio" in accept(built, "undo")["undo"]["seen"]
-
-
 @pytest.mark.parametrize("step, number", [("patch", 2), ("upgrade", 3)])
 def test_the_pair_is_updated(built, step, number):
+    """Each run ends before the repository changes, so the first one includes the undo of a bad patch."""
     built.offer(number)
     with audited(built):
-        assert "jars on the replica: +2 -2" in accept(built, step)[step]["seen"]
+        steps = accept(built, "undo" if step == "patch" else step)
+    assert "jars on the replica: +2 -2" in steps[step]["seen"] and "ratio" in steps["undo"]["seen"]
     assert built.shell(2, f"cat {PATCH_LEVEL}") == str(number)
 
 

@@ -24,15 +24,17 @@ LVM_TOOLS = ("vgchange", "lvcreate", "lvextend", "lvremove", "lvs", "vgs", "lvmc
 # The hosts reach no mirror.
 BASE_LAYER = """
 rm -rf /root/.ssh /etc/ssh/* /etc/apt/sources.list* /var/lib/apt/lists/* /opt/zimbra* /usr/libexec/zcsmgr
-rm -f /etc/corosync/authkey
+rm -f /etc/corosync/authkey /root/.{bashrc,bash_profile,profile}
 mkdir -p /root/.ssh /etc/apt/sources.list.d
 touch /etc/fstab
 for name in zimbra postfix; do ! id $name 2>/dev/null || userdel $name; done
 cp /usr/share/openssh/sshd_config /etc/ssh
+echo KexAlgorithms curve25519-sha256 >>/etc/ssh/sshd_config # The default takes a third of a second.
 for key in /etc/ssh/ssh_host_ed25519_key /root/.ssh/id_ed25519; do ssh-keygen -t ed25519 -N '' -f $key; done
 cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys
 echo "* $(</etc/ssh/ssh_host_ed25519_key.pub)" >/root/.ssh/known_hosts
 systemctl add-wants multi-user.target ssh.service
+systemctl mask user@.service packagekit.service # Each login and each apt would start them.
 """
 # What a kernel of the host's own would have. /proc/sys/net belongs to its network namespace.
 BOOT = """cat /proc/sys/kernel/random/uuid >/run/lab/boot_id
@@ -68,17 +70,20 @@ class BareHosts(SystemdCluster):
         """Runs at each boot, before systemd."""
         return BOOT + ("" if host == THIRD else "vgchange\n")
 
-    def accept(self, *options: str, code: int = 0) -> dict[str, Any]:
-        """Runs or continues tests/acceptance in the clients' network. Returns the results of its steps."""
+    def acceptance_command(self, *options: str) -> list[str]:
         fencing = [f"--fence={name}=fence_lab,ip={self.path('bmc.sock')},plug={name}" for name in NAMES[:2]]
-        result = subprocess.run(self.client_command(
+        return self.client_command(
             f"{SOURCE}/tests/acceptance", *NAMES[:2], "--release", self.releases[0],
             "--upgrade", self.releases[1], "--third-host", NAMES[THIRD - 1], "--mailbox", self.MAILBOX,
             "--password-file", self.path("password"), "--ssh-config", self.path("ssh-config"),
-            "--directory", self.path("acceptance"), "--json", "--yes", *options, "--",
+            "--directory", self.path("acceptance"), "--rate", "0.5", "--json", "--yes", *options, "--",
             "--address", f"{VIP}/24", "--link", "10.77.2.0/24", "--volume-group", "vg0",
-            "--qdevice", qnetd.ADDRESS, *fencing, "--password-file", self.path("bmc.sock.password")),
-            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, preexec_fn=self.enter_cgroup("outside"))
+            "--qdevice", qnetd.ADDRESS, *fencing, "--password-file", self.path("bmc.sock.password"))
+
+    def accept(self, *options: str, code: int = 0) -> dict[str, Any]:
+        """Runs or continues tests/acceptance in the clients' network. Returns the results of its steps."""
+        result = subprocess.run(self.acceptance_command(*options), stdin=subprocess.DEVNULL,
+                                stdout=subprocess.PIPE, preexec_fn=self.enter_cgroup("outside"))
         assert result.returncode == code, result.stdout
         return json.loads(result.stdout)["steps"]
 
@@ -90,7 +95,8 @@ class BareHosts(SystemdCluster):
 
     def _install_zcsmgr(self, host: int) -> None:
         """What the package has, beyond the daemon that systemd_layer installs."""
-        for unit in (*glob.glob(f"{BUILD}/init/*.service"), *glob.glob(f"{SOURCE}/init/*.timer")):
+        patterns = (f"{BUILD}/init/*.service", f"{SOURCE}/init/*.service", f"{SOURCE}/init/*.timer")
+        for unit in (unit for pattern in patterns for unit in glob.glob(pattern)):
             shutil.copy(unit, self.root_path(host, f"/etc/systemd/system/{os.path.basename(unit)}"))
         for helper in (*glob.glob(f"{BUILD}/bin/zimbra-*"), *glob.glob(f"{SOURCE}/zcsmgr/helpers/restore/*")):
             self.root_path(host, f"/usr/libexec/zcsmgr/{os.path.basename(helper)}").symlink_to(helper)

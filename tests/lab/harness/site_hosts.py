@@ -7,11 +7,11 @@ import pathlib
 import re
 import shutil
 
+import ldap_config
 from bare_hosts import FIRST, THIRD, BareHosts
 from cluster import PACKAGES, SOURCE, read, require_programs, run, write
 from description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
 from other_servers import MAILBOX_ROLES
-from package_cluster import STAND_INS
 from release import Publisher
 from systemd_cluster import INSTALL_S
 from watched import VIP
@@ -19,7 +19,7 @@ from zimbra_cluster import PROFILES, STAND_IN
 
 HOME = "/opt/zimbra"
 EDGE = BareHosts.THIRD_NAMES.split()[0]
-EDGE_URL = f"ldap://{EDGE}:389"
+EDGE_URL, OWN_URL = (f"ldap://{name}:389" for name in (EDGE, SERVER_NAME))
 SERVERS = ("zimbra-servers", "postfix", "postfix-ldap")
 SUDOERS = "Defaults !fqdn\nzimbra ALL = NOPASSWD: /opt/zimbra/libexec/, /opt/zimbra/common/sbin/\n"
 ADD_ZIMBRA = (f"groupadd -g {ZIMBRA_ID} zimbra\n"
@@ -33,6 +33,8 @@ crontab -u zimbra - <{HOME}/conf/crontab
 sed -i 's/USER GROUP/root adm/' /etc/logrotate.d/zimbra
 su - zimbra -c 'zmcontrol start' </dev/null >/tmp/zmsetup.log 2>&1
 """
+LDAP_TOOLS = {"zmslapcat": 'slapcat -F ~/data/ldap/config -b "" -l "$1/ldap.bak"',
+              "zmslapadd": 'slapadd -w -q -F ~/data/ldap/config -b "" -l "$1"'}
 
 
 def _edit(path: pathlib.Path, pattern: str, replacement: str) -> None:
@@ -53,6 +55,7 @@ def _directory(roles: dict[str, tuple[str, ...]]) -> str:
 
 
 class SiteHosts(BareHosts):
+    DEBIAN_PACKAGES = ("cron",)
     ROLES = MAILBOX_ROLES
 
     def boot_script(self, host: int) -> str:
@@ -68,7 +71,6 @@ class SiteHosts(BareHosts):
         os.chmod(self.node_path(node), 0o700)  # keeps this machine's users away from it
         self.root_path(node, "/usr/bin/nc").unlink(missing_ok=True)
         self.root_path(node, "/usr/bin/nc").symlink_to("nc.openbsd")
-        shutil.copy(f"{STAND_INS}/crontab", self.root_path(node, "/usr/local/sbin/crontab"))
         shutil.copy(f"{PACKAGES}/zimbra-servers/etc/pam.d/sudo", self.root_path(node, "/etc/pam.d/sudo"))
         write(self.root_path(node, "/etc/sudoers"), SUDOERS, 0o440)
         write(self.root_path(node, "/var/knobs/events"), "", 0o666)
@@ -81,7 +83,7 @@ class SiteHosts(BareHosts):
         run([f"{STAND_IN}/mkfs_content", str(tree), PACKAGES])
         return tree
 
-    def _install_third(self) -> None:
+    def _edge_server(self) -> pathlib.Path:
         """A single server under another name, whose Postfix and nginx lead to the mailbox server."""
         tree = self._new_tree("third")
         for file in (*tree.glob("conf/**/*"), tree / "lab/description"):
@@ -92,6 +94,9 @@ class SiteHosts(BareHosts):
         _edit(tree / "conf/nginx/templates/nginx.conf.main.template", "%%address%%", VIP)
         run(["lab/certify", "1825", "slapd", "nginx", "smtpd"], cwd=tree)
         write(tree / "lab/server.ldif", _directory({SERVER_NAME: self.ROLES, EDGE: ("ldap", "mta", "proxy")}))
+        return tree
+
+    def _install_third(self, tree: pathlib.Path) -> None:
         self.shell(THIRD, f"""
             {ADD_ZIMBRA}
             groupadd -g {POSTFIX_ID} postfix; groupadd -g {POSTDROP_ID} postdrop
@@ -106,12 +111,10 @@ class SiteHosts(BareHosts):
         run([f"{STAND_IN}/make_mailbox_only", str(tree), self.path("third/conf/ca"), EDGE_URL, EDGE_URL])
         return tree
 
-    def install_zimbra(self) -> None:
-        self._install_third()
-        tree, archive = self._mailbox_server(), pathlib.Path(self.path("content.tgz"))
+    def _install_first(self, tree: pathlib.Path) -> None:
+        archive = pathlib.Path(self.path("content.tgz"))
         for tool in ("zmfixperms", "zmsyslogsetup"):
-            if not (tree / "libexec" / tool).exists():
-                (tree / "libexec" / tool).symlink_to("/bin/true")
+            write(tree / "libexec" / tool, "#!/bin/sh\n", 0o755)
         run(["tar", "--numeric-owner", "--exclude=./.install_history", "-czf", str(archive), "."], cwd=tree)
         publisher = Publisher(self.path("repository"), CONFIGURE, {f"{HOME}/libexec/content.tgz": archive},
                               seen_as=self.path("offered"), roles=("zimbra-core", "zimbra-store"))
@@ -122,6 +125,40 @@ class SiteHosts(BareHosts):
         self.shell(FIRST, f"{ADD_ZIMBRA}; cd {self.releases[0]}; ./install.sh <<<'{publisher.answers()}'",
                    INSTALL_S)
 
+    def install_zimbra(self) -> None:
+        self._install_third(self._edge_server())
+        self._install_first(self._mailbox_server())
+
     def offer(self, number: int) -> None:
         """Zimbra's repository then has the first release (1), a patch (2), or the next release (3)."""
         shutil.copytree(self.path(f"repository-{number}"), self.path("offered"), dirs_exist_ok=True)
+
+
+class MasterHosts(SiteHosts):
+    """The mailbox server is also the only LDAP master, and the third host has a replica."""
+    ROLES = ("ldap", *MAILBOX_ROLES)
+
+    @staticmethod
+    def _replicate(tree: pathlib.Path, is_master: bool) -> None:
+        write(tree / "lab/config.ldif", ldap_config.config(HOME, is_master, None if is_master else OWN_URL))
+        _edit(tree / "common/libexec/slapd", "-n 2", "-w -b ''")  # A master's second is the access log.
+        urls = OWN_URL if is_master else f"{EDGE_URL} {OWN_URL}"
+        settings = {"ldap_url": urls, "ldap_master_url": OWN_URL, "ldap_is_master": str(is_master).lower()}
+        for key, value in settings.items():
+            _edit(tree / "conf/localconfig.xml", rf'("{key}">\s*<value>)[^<]*', rf"\g<1>{value}")
+        for name, command in LDAP_TOOLS.items():
+            write(tree / "libexec" / name, f"#!/bin/sh\nexec /usr/sbin/{command}\n", 0o755)
+
+    def install_zimbra(self) -> None:
+        edge, mailbox = self._edge_server(), self._mailbox_server()
+        run(["cp", "-a", "--parents", "common/libexec/slapd", "data/ldap", "lab/server.ldif", str(mailbox)],
+            cwd=edge)
+        run(["sh", "-ec", "lab/certify 1825 slapd; mkdir -p data/ldap/accesslog/db\n"
+             "chown -R --reference=conf conf/slapd.* data/ldap"], cwd=mailbox)
+        write(edge / "lab/server.ldif", "")
+        self._replicate(mailbox, is_master=True)
+        self._replicate(edge, is_master=False)
+        self._install_first(mailbox)
+        # slapd 2.5.13 refuses a replica while its access log is empty.
+        self.shell(FIRST, "su - zimbra -c 'zmprov ca carol@got.com secret'")
+        self._install_third(edge)
