@@ -440,7 +440,7 @@ static void a_foreign_server_on_zimbras_ports_is_an_error(void **state)
 	char words[128];
 
 	(void)state;
-	*checks_smtp = true;
+	service.resources[0].zimbra.checks_set = *checks_smtp = true;
 	validate(); /* where Zimbra runs, the ports are its own */
 	assert_no_error();
 	assert_int_equal(umount(path_of("suite")), 0);
