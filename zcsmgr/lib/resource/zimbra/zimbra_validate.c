@@ -91,20 +91,24 @@ static void validate_start(const struct driver_context *context, struct driver_r
 
 void zimbra_validate_preflight(struct driver_context *context, struct driver_report *report)
 {
+	bool is_mounted = zimbra_control_exists(context, NULL, 0);
+
 	validate_user(context, report);
-	zimbra_ldap_validate(context, report);
-	if (!context->is_active && !zimbra_control_exists(context, NULL, 0))
+	zimbra_ldap_validate(context, is_mounted, report);
+	if (!context->is_active && !is_mounted)
 		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 }
 
 void zimbra_validate(struct driver_context *context, struct driver_report *report)
 {
+	bool is_mounted = zimbra_control_exists(context, NULL, 0);
+
 	validate_user(context, report);
 	validate_boot_service(report);
 	validate_directory(context, report);
 	zimbra_names_validate(context, report);
-	zimbra_ldap_validate(context, report);
-	if (!zimbra_control_exists(context, NULL, 0)) {
+	zimbra_ldap_validate(context, is_mounted, report);
+	if (!is_mounted) {
 		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 		return;
 	}

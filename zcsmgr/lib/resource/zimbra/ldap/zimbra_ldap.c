@@ -4,7 +4,6 @@
 #include "all_bytes.h"
 #include "health_endpoints.h"
 #include "text.h"
-#include "zimbra_control.h"
 #include "zimbra_installed.h"
 #include "zimbra_localconfig.h"
 #include "zimbra_names.h"
@@ -152,11 +151,12 @@ static void validate_masters(const struct driver_context *context, struct driver
 			      failing);
 }
 
-void zimbra_ldap_validate(const struct driver_context *context, struct driver_report *report)
+void zimbra_ldap_validate(const struct driver_context *context, bool is_mounted,
+			  struct driver_report *report)
 {
 	char urls[ZIMBRA_LDAP_URLS_SIZE], failing[ZIMBRA_LDAP_TEXT_SIZE];
 
-	if (zimbra_control_exists(context, NULL, 0))
+	if (is_mounted)
 		zimbra_ldap_read(context, urls);
 	else
 		zimbra_ldap_recall(context->service->name, urls);

@@ -29,7 +29,8 @@ void zimbra_ldap_recall(const char *service, char urls[ZIMBRA_LDAP_URLS_SIZE]);
    takes HEALTH_TIMEOUT_MS if a server is silent, and longer if the name server is. */
 unsigned zimbra_ldap_probe(const char *urls, char failing[ZIMBRA_LDAP_TEXT_SIZE]);
 
-/* Reports whether this node reaches the servers. */
-void zimbra_ldap_validate(const struct driver_context *context, struct driver_report *report);
+/* Reports whether this node reaches the servers. is_mounted: Zimbra's files are readable here. */
+void zimbra_ldap_validate(const struct driver_context *context, bool is_mounted,
+			  struct driver_report *report);
 
 #endif
