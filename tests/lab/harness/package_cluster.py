@@ -26,6 +26,20 @@ PROGRAMS = ("cd /opt/zimbra; find lib common jetty zimlets libexec/tool* -type f
             "| sort")
 
 
+def write_package_databases(lab: Cluster, node: int) -> None:
+    for path in PRIVATE:  # hides the host's directory
+        tree, _, below = path.partition("/")
+        directory = lab.node_path(node, tree, "upper", below)
+        os.makedirs(directory)
+        os.setxattr(directory, "trusted.overlay.opaque", b"y")
+    etc, var = lab.node_path(node, "etc", "upper"), lab.node_path(node, "var", "upper")
+    for name in ("apt.conf.d", "preferences.d"):
+        os.mkdir(f"{etc}/apt/{name}")
+    for name in ("info", "updates"):
+        os.makedirs(f"{var}/lib/dpkg/{name}")
+    write(f"{var}/lib/dpkg/status", "")
+
+
 class PackageCluster(Cluster):
     KIND, LAYERS = "deb", ["zimbra-servers"]  # for slapd
     HOLD, PATCH = "apt-mark hold", "apt-get update && apt-get -y upgrade --with-new-pkgs"
@@ -46,17 +60,8 @@ class PackageCluster(Cluster):
 
     def _write_node(self, node: int) -> None:
         super()._write_node(node)
-        for path in PRIVATE:  # hides the host's directory
-            tree, _, below = path.partition("/")
-            directory = self.node_path(node, tree, "upper", below)
-            os.makedirs(directory)
-            os.setxattr(directory, "trusted.overlay.opaque", b"y")
-        etc, var = self.node_path(node, "etc", "upper"), self.node_path(node, "var", "upper")
-        for name in ("apt.conf.d", "preferences.d"):
-            os.mkdir(f"{etc}/apt/{name}")
-        for name in ("info", "updates"):
-            os.makedirs(f"{var}/lib/dpkg/{name}")
-        write(f"{var}/lib/dpkg/status", "")
+        write_package_databases(self, node)
+        etc = self.node_path(node, "etc", "upper")
         hosts = read(f"{etc}/hosts")
         for name in NAMES:
             hosts = hosts.replace(name, f"{name}.got.com {name}")

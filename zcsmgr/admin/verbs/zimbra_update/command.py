@@ -211,6 +211,7 @@ class Update:
 
     def update_active(self) -> str:
         host, packages = self._host, Packages(self._host, self._console)
+        self._service.require_ldap()
         effect = "Mail is down meanwhile" if self._installer else "There is no failover meanwhile"
         self._console.confirm(f"Update Zimbra on the replicated disk? {effect}.", self._options.yes)
         unpacked = database.unpack_times(host)

@@ -25,6 +25,12 @@ class Service:
         if cluster.resources([self.layout], "zimbra")[0]["directory"] != HOME:
             raise Refusal(f"Zimbra's packages install into {HOME}, but {self.name} uses another directory")
 
+    def require_ldap(self) -> None:
+        """A Zimbra that a package's script or an undo has stopped would not start again."""
+        for reason in self.state["why"]:
+            if reason["code"] == "WHY_LDAP" and reason["about"] == self.node:
+                raise Refusal(reason["text"], reason["code"])
+
     def take_out_of_control(self) -> None:
         """Zimbra keeps running, but no node will start it half-changed."""
         stack = self.layout["stack"]

@@ -166,6 +166,7 @@ def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     if is_active and state["holder"] != service.node:
         return _undo_on_peer(options, console, host, state["holder"])
     host.lock()
+    service.require_ldap()
     if is_active:
         return _undo(options, console, host, service)
     console.confirm(f"{service.name} is not running. Mount its disk here, to see what can go back?",

@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""`zcsmgr zimbra-update` and its undo on a mailbox server whose LDAP, MTA and proxy are other machines."""
+
+import json
+
+import pytest
+
+import zimbra_clients as clients
+from multi_cluster import MultiCluster, multi_cluster
+from patchable import Patchable
+
+
+class Site(Patchable, MultiCluster):
+    pass
+
+
+@pytest.fixture(scope="module")
+def site():
+    with multi_cluster(Site, token=8000) as lab:
+        lab.zcsmgr(1, "restart", "zimbra", timeout=300)  # so that the next start is parallel
+        yield lab
+
+
+def test_a_patch_after_which_mailboxd_does_not_start_is_undone_with_one_parallel_start(site):
+    entries = site.edge.entries()
+    site.publish_patch(is_bad=True)
+    site.update()
+    assert clients.deliver(site, "after-the-patch") == 250
+    assert site.zcsmgr(1, "restart", "zimbra", "zimbra", check=False, timeout=600).returncode != 0
+    site.clear_events()
+    site.update("--undo")
+    assert site.mailboxd_launches() == 1
+    assert "parallel start" in [one for one in site.history(1) if one["code"] == "STARTED"][-1]["detail"]
+    assert "after-the-patch" in [mail.get("X-Name") for mail in clients.read_mailbox(site)]
+    assert site.edge.entries() == entries
+
+
+def test_neither_an_update_nor_an_undo_begins_while_ldap_hangs(site):
+    site.publish_patch()
+    site.update()
+    site.clear_events()
+    site.edge.hang()
+    try:
+        site.until("the outage is noticed", lambda: "WHY_LDAP" in site.why(1), 120, 0.5)
+        for options in ([], ["--undo"]):
+            answer = json.loads(site.update("--json", *options, check=False).stdout)
+            assert answer["result"] == "refused" and "LDAP" in answer["text"]
+    finally:
+        site.edge.resume()
+    assert site.mailboxd_launches() == 0 and not site.service(1)["until"]
