@@ -21,6 +21,20 @@ def site():
         yield lab
 
 
+def last_start(site):
+    return [one for one in site.history(1) if one["code"] == "STARTED"][-1]["detail"]
+
+
+def test_an_undo_ends_every_server_of_the_patched_programs(site):
+    """Only its cgroup shows that the stand-in's mailboxd is Zimbra's."""
+    site.publish_patch()
+    site.update()
+    before = site.exec(1, "pgrep", "-f", "lab/mailboxd.py").stdout
+    site.update("--undo")
+    assert site.exec(1, "pgrep", "-f", "lab/mailboxd.py").stdout != before
+    assert "parallel start" in last_start(site)
+
+
 def test_a_patch_after_which_mailboxd_does_not_start_is_undone_with_one_parallel_start(site):
     entries = site.edge.entries()
     site.publish_patch(is_bad=True)
@@ -30,7 +44,7 @@ def test_a_patch_after_which_mailboxd_does_not_start_is_undone_with_one_parallel
     site.clear_events()
     site.update("--undo")
     assert site.mailboxd_launches() == 1
-    assert "parallel start" in [one for one in site.history(1) if one["code"] == "STARTED"][-1]["detail"]
+    assert "parallel start" in last_start(site)
     assert "after-the-patch" in [mail.get("X-Name") for mail in clients.read_mailbox(site)]
     assert site.edge.entries() == entries
 

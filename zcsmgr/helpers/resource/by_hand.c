@@ -343,6 +343,10 @@ static int act_on_service(int action, const char *service_name, const char *reso
 	if (index < 0)
 		return usage_error("the configuration has no service ", service_name);
 	service = run.context.service = &run.context.config->services[index];
+	/* Otherwise the stop would miss the processes that only their cgroup shows to be Zimbra's.
+	 */
+	if (run.unmanaged)
+		run.context.payload_cgroup = resource_payload_cgroup(service);
 	while (first_name && strcmp(service->resources[first].name, first_name) != 0)
 		if (++first == service->resource_count)
 			return usage_error("the service has no resource ", first_name);

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -14,8 +15,7 @@
 /* PROC_PID_INIT_INO in Linux's include/linux/proc_ns.h. */
 #define MACHINE_PID_NAMESPACE 0xEFFFFFFCU
 
-/* root: the view of the file systems in which to look for the daemon's lock. */
-static bool daemon_runs(const char *root, const char *run_directory)
+pid_t resource_daemon_pid(const char *root, const char *run_directory)
 {
 	struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
 	char path[2 * CONFIG_PATH_SIZE];
@@ -25,10 +25,15 @@ static bool daemon_runs(const char *root, const char *run_directory)
 	snprintf(path, sizeof(path), "%s%s/zcsmgr.pid", root, run_directory);
 	fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
-		return false;
+		return -1;
 	locked = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
 	close(fd);
-	return locked;
+	return locked ? MAX(lock.l_pid, 0) : -1;
+}
+
+static bool daemon_runs(const char *root, const char *run_directory)
+{
+	return resource_daemon_pid(root, run_directory) >= 0;
 }
 
 /* A service outlives its daemon. Corosync's abstract socket shows in its network namespace. */
