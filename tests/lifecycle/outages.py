@@ -131,6 +131,7 @@ def _boot(run: Run, order: tuple[Host, ...], known: list[str], needs_third: bool
         for host in order:  # A continued run needs all of them.
             _switch(run, "on", host)
         raise
+    eventually(lambda: run.other.ask_zimbra("ldap status", "Zimbra's own start of LDAP at boot"), QUERY_S)
     _await_ok(run, known)
     _require_no_ban(run)
     run.load.await_new_mail()

@@ -33,6 +33,8 @@ crontab -u zimbra - <{HOME}/conf/crontab
 sed -i 's/USER GROUP/root adm/' /etc/logrotate.d/zimbra
 su - zimbra -c 'zmcontrol start' </dev/null >/tmp/zmsetup.log 2>&1
 """
+# Zimbra's scripts trust a pid file from before a power cut. On the pair, zcsmgr removes those.
+WITHOUT_PID_FILES = f"[Service]\nExecStartPre=/usr/bin/find {HOME}/log {HOME}/data -name *.pid -delete"
 LDAP_TOOLS = {"zmslapcat": 'slapcat -F ~/data/ldap/config -b "" -l "$1/ldap.bak"',
               "zmslapadd": 'slapadd -w -q -F ~/data/ldap/config -b "" -l "$1"'}
 
@@ -102,6 +104,8 @@ class SiteHosts(BareHosts):
             groupadd -g {POSTFIX_ID} postfix; groupadd -g {POSTDROP_ID} postdrop
             useradd -M -u {POSTFIX_ID} -g postfix postfix; usermod -aG postfix zimbra
             cp -a {tree} {HOME}; ln -s {HOME}/common/conf /etc/postfix
+            mkdir /etc/systemd/system/zimbra.service.d
+            echo '{WITHOUT_PID_FILES}' >/etc/systemd/system/zimbra.service.d/pid-files.conf
             install {SOURCE}/tests/zimbra/zimbra.init /etc/init.d/zimbra; update-rc.d zimbra defaults
             systemctl start zimbra""")
 
