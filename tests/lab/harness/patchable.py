@@ -18,7 +18,7 @@ echo '1700000001: INSTALLED zimbra-patch' >>.install_history
 chown -R --from=zimbra zimbra conf
 """
 BREAK_MAILBOXD = f"""cp -L {MANAGER} {MANAGER}.new
-sed -i '2i [ "$1" != start ] || exit 1' {MANAGER}.new
+sed -i '2i [ "$1" != start ] || FAILURE' {MANAGER}.new
 mv {MANAGER}.new {MANAGER}
 """
 
@@ -34,14 +34,14 @@ class Patchable(ZimbraCluster):
         write(self.node_path(node, "etc", "upper", "apt", "sources.list"),
               f"deb [trusted=yes] copy:{self.path('repository')} ./\n")
 
-    def publish_patch(self, is_bad: bool = False, jars: int = 1) -> None:
-        """After a bad one, mailboxd does not start."""
+    def publish_patch(self, is_bad: bool = False, jars: int = 1, failure: str = "exit 1") -> None:
+        """After a bad one, mailboxd's launcher runs the shell command failure."""
         publisher, self.patches = Publisher(self.path("repository"), ""), self.patches + 1
         if not os.path.exists(self.path("repository")):
             publisher.publish(CORE, Package("zimbra-patch", "0"))
             self.exec(1, "sh", "-ec", "apt-get update; apt-get install -y zimbra-core zimbra-patch")
         files = {f"/opt/zimbra/lib/jars/{number}.jar": f"{self.patches}\n" for number in range(jars)}
-        script = POSTINST + (BREAK_MAILBOXD if is_bad else "")
+        script = POSTINST + (BREAK_MAILBOXD.replace("FAILURE", failure) if is_bad else "")
         publisher.publish(Package("zimbra-patch", str(self.patches), files, scripts={"postinst": script}))
 
     def update(self, *options: str, node: int = 1, check: bool = True) -> "subprocess.CompletedProcess[str]":

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's service in the cluster, and who controls it during an update."""
+import os
+
 from base.console import Console
 from base.host import Host
 from base.outcome import Refusal
@@ -31,11 +33,21 @@ class Service:
             if reason["code"] == "WHY_LDAP" and reason["about"] == self.node:
                 raise Refusal(reason["text"], reason["code"])
 
+    def abort_start(self) -> None:
+        """take_out_of_control() waits for a start on this node, and a start that fails takes minutes."""
+        state = cluster.service(self._host, self.name)
+        directory = os.readlink("/proc/self/cwd") + "/"
+        ends_our_shell = directory.startswith(os.path.realpath(HOME) + "/")  # by the unmount
+        if (state["phase"], state["holder"]) == ("starting", self.node) and not ends_our_shell:
+            with self._console.busy("Aborting the start of Zimbra"):
+                cluster.command(self._host, "stop", self.name)
+
     def take_out_of_control(self) -> None:
         """Zimbra keeps running, but no node will start it half-changed."""
         stack = self.layout["stack"]
         below: Json = stack[[one["type"] for one in stack].index("zimbra") - 1]
-        cluster.command(self._host, "start", self.name, "--until", below["name"], "--on", self.node)
+        with self._console.busy("Taking Zimbra out of zcsmgr's control"):
+            cluster.command(self._host, "start", self.name, "--until", below["name"], "--on", self.node)
         self.is_out_of_control = True
 
     def stop(self) -> None:
@@ -49,3 +61,8 @@ class Service:
         with self._console.busy("zcsmgr is taking control of Zimbra again"):
             cluster.command(self._host, "start", self.name)
         self.is_out_of_control = False
+
+    def restore_intent(self) -> None:
+        """Started or stopped, as at the beginning of the command. Does not wait: the start may fail again."""
+        if not self.state["until"]:
+            cluster.ask(self._host, "--timeout", "1", "stop" if self.state["stopped"] else "start", self.name)

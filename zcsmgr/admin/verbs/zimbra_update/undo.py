@@ -169,12 +169,16 @@ def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     service.require_ldap()
     if is_active:
         return _undo(options, console, host, service)
-    console.confirm(f"{service.name} is not running. Mount its disk here, to see what can go back?",
-                    options.yes)
-    service.take_out_of_control()
+    console.confirm(f"{service.name} is not running. Abort any start and mount its disk here, to see what "
+                    "can go back?", options.yes)
+    try:
+        service.abort_start()
+        service.take_out_of_control()
+    except Failure:
+        service.restore_intent()
+        raise
     try:
         return _undo(options, console, host, service)
     except Refusal:
-        if not state["until"]:  # as it was; a start that fails is not awaited
-            cluster.ask(host, "--timeout", "1", "stop" if state["stopped"] else "start", service.name)
+        service.restore_intent()
         raise
