@@ -63,7 +63,7 @@ class SiteHosts(BareHosts):
     def boot_script(self, host: int) -> str:
         """Zimbra gives slapd and nginx a capability instead."""
         return (super().boot_script(host) + "echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start\n"
-                "mkdir -m 777 /run/slapd\n")
+                "systemd-tmpfiles --create slapd.conf\n")
 
     def _write_node(self, node: int) -> None:
         require_programs(*SERVERS)
@@ -75,6 +75,7 @@ class SiteHosts(BareHosts):
         self.root_path(node, "/usr/bin/nc").symlink_to("nc.openbsd")
         shutil.copy(f"{PACKAGES}/zimbra-servers/etc/pam.d/sudo", self.root_path(node, "/etc/pam.d/sudo"))
         write(self.root_path(node, "/etc/sudoers"), SUDOERS, 0o440)
+        write(self.root_path(node, "/etc/tmpfiles.d/slapd.conf"), "d /run/slapd 0777\n")
         write(self.root_path(node, "/var/knobs/events"), "", 0o666)
         write(self.root_path(node, "/var/knobs/profile"),
               "".join(f"{key} {value}\n" for key, value in PROFILES["quick"].items()))
