@@ -49,18 +49,33 @@ def test_a_patch_after_which_mailboxd_does_not_start_is_undone_with_one_parallel
     assert site.edge.entries() == entries
 
 
-def test_an_undo_does_not_wait_for_a_start_that_hangs(site):
-    site.publish_patch(is_bad=True, failure="exec sleep 3601")
+def begin_bad_start(site, hang):
+    site.publish_patch(is_bad=True, failure=f"{{ {hang}; exit 1; }}")
     site.update()
     site.zcsmgr(1, "--timeout", "1", "restart", "zimbra", "zimbra", check=False)
-    site.until("the launcher hangs",
-               lambda: site.exec(1, "pgrep", "-xf", "sleep 3601", check=False).stdout, 300, 0.5)
+    site.until("the launcher hangs", lambda: site.exec(1, "pgrep", "-xf", hang, check=False).stdout, 300, 0.5)
+
+
+def test_an_undo_does_not_wait_for_a_start_that_hangs(site):
+    begin_bad_start(site, "sleep 3601")
     earlier = site.history(1)
     site.update("--undo")
     codes = {one["code"] for one in site.history(1) if one not in earlier}
     assert "ACTIVE" in codes and not codes & {"START_FAILED", "START_TIMEOUT"}
     assert not site.exec(1, "pgrep", "-xf", "sleep 3601", check=False).stdout
     assert "parallel start" in last_start(site)
+
+
+def test_an_undo_finishes_although_the_abort_ends_its_shell(site):
+    """The end of a shell on a terminal sends SIGHUP to its command."""
+    begin_bad_start(site, "sleep 3602")
+    earlier = site.history(1)
+    site.exec(1, "script", "-qc", "cd /opt/zimbra/log; zcsmgr zimbra-update --undo --yes; exit", "/dev/null",
+              check=False, timeout=600)
+    site.until("the undo has ended",
+               lambda: not site.exec(1, "pgrep", "-f", "zimbra-update", check=False).stdout, 300, 0.5)
+    assert "ACTIVE" in {one["code"] for one in site.history(1) if one not in earlier}
+    assert site.exec(1, "find", "/opt/zimbra/.zcsmgr-undo", "-name", "last").stdout == ""
 
 
 def test_neither_an_update_nor_an_undo_begins_while_ldap_hangs(site):

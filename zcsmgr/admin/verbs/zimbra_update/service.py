@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's service in the cluster, and who controls it during an update."""
-import os
+import signal
 
 from base.console import Console
 from base.host import Host
@@ -36,9 +36,8 @@ class Service:
     def abort_start(self) -> None:
         """take_out_of_control() waits for a start on this node, and a start that fails takes minutes."""
         state = cluster.service(self._host, self.name)
-        directory = os.readlink("/proc/self/cwd") + "/"
-        ends_our_shell = directory.startswith(os.path.realpath(HOME) + "/")  # by the unmount
-        if (state["phase"], state["holder"]) == ("starting", self.node) and not ends_our_shell:
+        if (state["phase"], state["holder"]) == ("starting", self.node):
+            signal.signal(signal.SIGHUP, signal.SIG_IGN)  # The unmount may end our shell.
             with self._console.busy("Aborting the start of Zimbra"):
                 cluster.command(self._host, "stop", self.name)
 

@@ -169,8 +169,8 @@ def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     service.require_ldap()
     if is_active:
         return _undo(options, console, host, service)
-    console.confirm(f"{service.name} is not running. Abort any start and mount its disk here, to see what "
-                    "can go back?", options.yes)
+    console.confirm(f"{service.name} is not running. Mount its disk here, to see what can go back? That "
+                    f"aborts a start, which ends the shells in {HOME}.", options.yes)
     try:
         service.abort_start()
         service.take_out_of_control()
