@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 3.18...4.4)
 project(zcsmgr VERSION 0.6.0 LANGUAGES C)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -16,7 +16,12 @@ option(ZCSMGR_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 include(GNUInstallDirs)
 include(cmake/oldest.cmake)
 
-add_compile_options(-std=gnu17 -Wall -Wextra -Wshadow -Wconversion -Wformat=2 -Wundef -Wvla
+# C23 where gcc implements it. The code must also remain valid C17: see cmake/oldest.cmake.
+set(standard gnu17)
+if(CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+	set(standard gnu23)
+endif()
+add_compile_options(-std=${standard} -Wall -Wextra -Wshadow -Wconversion -Wformat=2 -Wundef -Wvla
 	-Wstrict-prototypes -Wmissing-prototypes -fno-strict-aliasing -fstack-protector-strong)
 if(CMAKE_BUILD_TYPE MATCHES "Rel")
 	# Ubuntu has a value of its own, and gcc warns of a second one.

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The oldest that zcsmgr works with, which is what Enterprise Linux 8 has. Whoever has less is told
 # here, and not by a compiler or at a takeover. The oldest kernel is in zcsmgr/daemon/main.c.
+# gcc and CMake have old minimum versions for the same reason: the packages are built by the tools of
+# the distributions that Zimbra supports, from build dependencies that those distributions must have.
 function(zcsmgr_refuse_older what found oldest)
 	if(found VERSION_LESS oldest)
 		message(FATAL_ERROR "zcsmgr needs ${what} ${oldest} or newer, and this is ${found}.")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # cmake -DSOURCE=FOLDER -DOUTPUT=FILE -P version.cmake: writes the definition of this_version
 # (common/version.h). It runs in every build, and touches the file only if the commit has changed.
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 3.18...4.4)
 
 set(commit NULL)
 # Without .git, git would name the commit of a repository that the tarball was unpacked in.
