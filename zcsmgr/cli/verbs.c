@@ -34,7 +34,7 @@ const struct cli_verb cli_verbs[] = {
 	 "                     the fence device that powers off NODE\n"
 	 "  --password-file [NODE=]FILE\n"
 	 "                     the password of the fence devices\n"
-	 "  --qdevice HOST     the third machine, for the quorum device; or none\n"
+	 "  --qdevice HOST     the quorum host, or none\n"
 	 "  --watchdog MODULE  default: the hardware's watchdog, or else softdog\n"
 	 "  --manual           no fencing: every failover waits for an operator\n"
 	 "  --timing NAME      patient (default) rides out stalls of 30 s; tolerant 5 s;\n"
@@ -83,7 +83,7 @@ const struct cli_verb cli_verbs[] = {
 	 "is this node's event log. With SERVICE, events of other services are left out.\n"
 	 "The timeline hides the daemon's internal events; the options below show them.\n\n"
 	 "Options\n"
-	 "  --all              all events of the event log\n"
+	 "  --all              all kinds of events; at most the newest 1000\n"
 	 "  --since TIME       events since TIME: 30m, 12h, 3d; 03:15; 2025-11-26 or\n"
 	 "                     '2025-11-26 03:15:00'\n"
 	 "  --last N           the last N events\n\n"
@@ -307,7 +307,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Runs DRBD's online verification for SERVICE, or for all services. They keep\n"
 	 "running, but both disks are read in full, which can take hours. Blocks that\n"
 	 "differ are compared again before they count. Exits with 1 if the replicas\n"
-	 "differ. zcsmgr-verify.timer runs this command once a month.\n\n"
+	 "differ. zcsmgr-verify.timer, if enabled, runs this command once a month.\n\n"
 	 "Options\n"
 	 "  --if-active        skip the services that are not active on this node\n"
 	 "  --repair           overwrite the differing blocks on the standby\n"
@@ -357,7 +357,7 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr zimbra-update --undo\n",
 	 setup_program_verb},
 	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_CONFIG,
-	 "copy the configuration to the peer, and apply it",
+	 "copy the configuration; --apply also applies it",
 	 "Compares the files that must be the same on all nodes with those of NODE:\n"
 	 "corosync.conf and its authkey, zcsmgr.conf, its DRBD files and alert commands.\n"
 	 "Shows the differences, asks for confirmation, and copies the files to NODE. A\n"
