@@ -26,7 +26,7 @@ function(isolation_of name variable)
 	endif()
 endfunction()
 
-include(needs.cmake)
+include(runner/needs.cmake)
 
 # Unit tests: one program a file, cmocka, everything but main() linked in. What is labelled "sanitized"
 # is also run with the sanitizers, see tests/run.
@@ -161,7 +161,7 @@ add_custom_command(TARGET drbdadm POST_BUILD
 add_custom_target(lab_cluster)
 add_dependencies(lab_cluster zcsmgrd zcsmgr drbd_kernel drbdadm watchdog_lab enter zmmtactl)
 
-# -rs is for tests/skipped.
+# -rs is for tests/runner/skipped.
 set(pytest /usr/bin/python3 -m pytest -q -rfEs --color=no -p no:cacheprovider)
 function(add_pytest name label directory)
 	isolation_of(${name} isolated)
@@ -248,13 +248,13 @@ set_tests_properties(package PROPERTIES FIXTURES_REQUIRED image
 
 # Debian 11 and 13. Each builds everything twice, so they are among the slow tests.
 foreach(suite bullseye trixie)
-	zcsmgr_test(platform.${suite} ${CMAKE_CURRENT_SOURCE_DIR}/platforms ${suite})
+	zcsmgr_test(platform.${suite} ${CMAKE_CURRENT_SOURCE_DIR}/portability/platforms ${suite})
 	set_tests_properties(platform.${suite} PROPERTIES ${busy})
 endforeach()
 
 # The oldest compilers and Python.
 foreach(tool gcc8 gcc11 python)
-	zcsmgr_test(floor.${tool} ${CMAKE_CURRENT_SOURCE_DIR}/floor ${tool})
+	zcsmgr_test(floor.${tool} ${CMAKE_CURRENT_SOURCE_DIR}/portability/floor ${tool})
 	set_tests_properties(floor.${tool} PROPERTIES ${busy}
 		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 endforeach()
@@ -311,12 +311,12 @@ add_pytest(vm.smoke.pair vm vm
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
 set_tests_properties(vm.smoke.adopt vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image)
 
-# The tests that the file slow-tests names are left to tests/rotation.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow-tests)
-file(STRINGS slow-tests slow REGEX "^[a-z]")
+# The tests that the file slow-tests names are left to tests/runner/rotation.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS runner/slow-tests)
+file(STRINGS runner/slow-tests slow REGEX "^[a-z]")
 foreach(line ${slow})
 	if(NOT line MATCHES "^([^ ]+) +([0-9]+)")
-		message(FATAL_ERROR "tests/slow-tests: expected a name and minutes in: ${line}")
+		message(FATAL_ERROR "tests/runner/slow-tests: expected a name and minutes in: ${line}")
 	endif()
 	# Emulation takes more than twice as long on some hosts as on others.
 	math(EXPR timeout_s "(2 * ${CMAKE_MATCH_2} + 30) * 60")
@@ -328,7 +328,7 @@ get_directory_property(unlisted TESTS)
 list(FILTER unlisted INCLUDE REGEX "^vm\\.")
 list(REMOVE_ITEM unlisted ${slow} vm.image vm.up vm.down)
 if(unlisted)
-	message(FATAL_ERROR "Tests on virtual machines are slow. Add to tests/slow-tests: ${unlisted}")
+	message(FATAL_ERROR "Tests on virtual machines are slow. Add to tests/runner/slow-tests: ${unlisted}")
 endif()
 
 # What tests/run does without an option: every layer once, in two minutes. The rest is for --long.

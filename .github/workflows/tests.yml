@@ -34,9 +34,9 @@ jobs:
         id: record
         uses: actions/cache/restore@v4
         with:
-          path: tests/last-passed
-          key: passes-${{ hashFiles('tests/last-passed') }}-${{ github.run_id }}
-          restore-keys: passes-${{ hashFiles('tests/last-passed') }}-
+          path: tests/runner/last-passed
+          key: passes-${{ hashFiles('tests/runner/last-passed') }}-${{ github.run_id }}
+          restore-keys: passes-${{ hashFiles('tests/runner/last-passed') }}-
       - if: github.event_name == 'schedule'
         uses: mamba-org/setup-micromamba@v2
         with:
@@ -46,10 +46,10 @@ jobs:
       - if: always() && github.event_name == 'schedule'
         uses: actions/cache/save@v4
         with:
-          path: tests/last-passed
+          path: tests/runner/last-passed
           key: ${{ steps.record.outputs.cache-primary-key }}
       - if: always() && github.event_name == 'schedule'
         uses: actions/upload-artifact@v4
         with:
           name: last-passed
-          path: tests/last-passed
+          path: tests/runner/last-passed

@@ -16,7 +16,8 @@ import pytest
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[2] / "build"))
 ZCSMGR = BUILD / "bin" / "zcsmgr"
-PYTHON = os.environ.get("ZCSMGR_PYTHON", sys.executable)  # runs the product; tests/floor sets an older one
+# The Python that runs the product. tests/portability/floor sets an older one.
+PYTHON = os.environ.get("ZCSMGR_PYTHON", sys.executable)
 DEADLINE_S = 60  # ends a test that hangs; a crash-test with mail takes 14 s on an idle host
 
 

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Skips a test that this machine cannot run. tests/needs has the probes."""
+"""Skips a test that this machine cannot run. tests/runner/needs has the probes."""
 import functools
 import pathlib
 import subprocess
 
 import pytest
 
-NEEDS = pathlib.Path(__file__).parents[1] / "needs"
+NEEDS = pathlib.Path(__file__).parents[1] / "runner" / "needs"
 UNMET = 77
 
 

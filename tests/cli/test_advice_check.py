@@ -13,7 +13,7 @@ import pytest
 from conftest import BUILD, DEADLINE_S, ZCSMGR
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-CATALOGUE, TEST = "tests/advised-commands", "tests/lab/cases/test_pair.py"
+CATALOGUE, TEST = "tests/manual/advised-commands", "tests/lab/cases/test_pair.py"
 PROJECT = {
     "README.md": "Type:\n\n    zcsmgr reload    # a comment\n      its output\n    stall_grace = 30;\n\n",
     "zcsmgr/message.c": 'say("run `zcsmgr move %s`");\n',

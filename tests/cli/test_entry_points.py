@@ -12,8 +12,9 @@ from conftest import BUILD
 from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
-COPIED = (".ci/run tests/run tests/rotation tests/demo tests/needs tests/skipped tests/lab/demo.scn "
-          "conf/zcsmgr.conf packaging/build packaging/dependencies packaging/dependencies.sh").split()
+COPIED = (".ci/run tests/run tests/runner/rotation tests/demo tests/runner/needs tests/runner/skipped "
+          "tests/lab/demo.scn conf/zcsmgr.conf packaging/build packaging/dependencies "
+          "packaging/dependencies.sh").split()
 
 
 class Project:
@@ -64,15 +65,15 @@ def unprivileged(project: Project) -> Project:
 def test_root_without_cap_sys_admin_has_no_cluster(project: Project) -> None:
     require("namespaces")
     assert "CAP_SYS_ADMIN" in project.run(
-        "setpriv --bounding-set -sys_admin --inh-caps -sys_admin tests/needs cluster", 77)
+        "setpriv --bounding-set -sys_admin --inh-caps -sys_admin tests/runner/needs cluster", 77)
 
 
 def test_an_unknown_need_is_an_error_and_no_skip(project: Project) -> None:
-    assert "SKIPPED" not in project.run("tests/needs nmaespaces -- true", 2)
+    assert "SKIPPED" not in project.run("tests/runner/needs nmaespaces -- true", 2)
 
 
 def test_a_linter_runs_only_in_its_expected_version(project: Project) -> None:
-    command = "tests/needs linter:clang-format -- echo checked"
+    command = "tests/runner/needs linter:clang-format -- echo checked"
     project.script("tools/clang-format", "echo clang-format version 14.0.6")
     assert project.run(command) == "checked\n"
     project.script("tools/clang-format", "echo clang-format version 19.1.7")
@@ -88,8 +89,8 @@ def test_without_privileges_the_demo_is_simulated(unprivileged: Project) -> None
 
 @pytest.mark.parametrize("other, code", [("true", 0), ("false", 8)])
 def test_without_privileges_the_other_tests_decide(unprivileged: Project, other: str, code: int) -> None:
-    unprivileged.has_tests(lab="exec ../tests/needs cluster -- false", other=other)
-    reason = unprivileged.run("tests/needs cluster", 77).strip()
+    unprivileged.has_tests(lab="exec ../tests/runner/needs cluster -- false", other=other)
+    reason = unprivileged.run("tests/runner/needs cluster", 77).strip()
     assert f"Skipped, {reason}:\n    lab\n" in unprivileged.run("tests/run", code)
 
 
@@ -99,7 +100,7 @@ def test_without_privileges_ci_fails_at_once(unprivileged: Project) -> None:
 
 @pytest.mark.parametrize("reason, code", [("needs git", 1), ("not applicable: DRBD 9", 0)])
 def test_ci_fails_on_a_skip_in_pytest_if_the_test_applies(project: Project, reason: str, code: int) -> None:
-    project.script("tests/needs", "")
+    project.script("tests/runner/needs", "")
     project.has_tests(cli="exec /usr/bin/python3 -m pytest -q -rs")
     (project.top / "build-quick/test_one.py").write_text(
         f"import pytest\ndef test(): pytest.skip({reason!r})\n")
@@ -112,7 +113,7 @@ def test_ci_fails_on_a_skip_in_pytest_if_the_test_applies(project: Project, reas
     ("skip()", "no reason given", 1)])
 def test_ci_fails_on_a_skip_in_cmocka_if_the_test_applies(project: Project, call: str, reason: str,
                                                           code: int) -> None:
-    project.script("tests/needs", "")
+    project.script("tests/runner/needs", "")
     project.has_tests(unit="exec ../unit")
     (project.top / "unit.c").write_text(f"""#include "{SOURCE}/tests/unit/skip.h"
         static void one(void **state) {{ {call}; }}

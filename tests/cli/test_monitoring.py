@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What monitoring/ has for Prometheus, Grafana, Zabbix and Nagios. In tests/lab/cases/test_monitoring.py the
-alerts are raised by a cluster, and tests/zabbix asks Zabbix itself."""
+alerts are raised by a cluster, and tests/zabbix/run asks Zabbix itself."""
 import json
 import os
 import re

@@ -23,10 +23,10 @@ CHANGELOG = "".join(f"zcsmgr ({version}) unstable; urgency=medium\n\n  * A chang
 class Rotation(Project):
     def __init__(self, top):
         super().__init__(top)
-        self.script("tests/needs", "")
-        self.record = top / "tests/last-passed"
+        self.script("tests/runner/needs", "")
+        self.record = top / "tests/runner/last-passed"
         self.record.write_text("# A comment.\n")
-        (top / "tests/slow-tests").touch()
+        (top / "tests/runner/slow-tests").touch()
         (top / "build").mkdir()
         (top / ".gitignore").write_text("build\nran\n")
 
@@ -35,7 +35,7 @@ class Rotation(Project):
         (self.top / "inputs" / name).mkdir(parents=True)
         self.edit(name)
         self.script(f"build/{name}", f"echo {name} >>../ran\n{script}")
-        with open(self.top / "tests/slow-tests", "a") as table:
+        with open(self.top / "tests/runner/slow-tests", "a") as table:
             table.write(f"{name} {minutes} {kind}\n    inputs/{name}\n")
         with open(self.top / "build/CTestTestfile.cmake", "a") as tests:
             tests.write(f'add_test({name} "{self.top}/build/{name}")\n'
@@ -221,7 +221,7 @@ def test_a_wrong_or_filtered_command_is_refused(project, command, message):
     ("last-passed", "<<<<<<< HEAD", "damaged line")])
 def test_a_damaged_file_is_reported(project, file, line, message):
     project.add("one")
-    with open(project.top / "tests" / file, "a") as damaged:
+    with open(project.top / "tests/runner" / file, "a") as damaged:
         damaged.write(line + "\n")
     assert message in project.run("tests/run --due 10", 2)
 

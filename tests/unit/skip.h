@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A skip with a reason, which tests/skipped lists. */
+/* A skip with a reason, which tests/runner/skipped lists. */
 #ifndef ZCSMGR_TESTS_SKIP_H
 #define ZCSMGR_TESTS_SKIP_H
 

@@ -51,7 +51,7 @@ class Terminal(Session):
 
 @pytest.fixture(scope="module")
 def built():
-    """With zcsmgr installed; tests/platforms runs the commands for that."""
+    """With zcsmgr installed; tests/portability/platforms runs the commands for that."""
     with bare_machines() as lab:
         lab.boot_third_machine()
         for node in lab.nodes:

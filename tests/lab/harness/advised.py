@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Reads tests/advised-commands, whose head describes the format."""
+"""Reads tests/manual/advised-commands, whose head describes the format."""
 
 import pathlib
 import re
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from command_lines import ROOT
 
-NAME = "tests/advised-commands"
+NAME = "tests/manual/advised-commands"
 VALUE = re.compile(r"\{\{([\w/.][\w/.@-]*)\}\}")
 PLACEHOLDER = re.compile(r"[A-Z]{3,}|\{[a-z]+\}")
 OPTIONAL = re.compile(r"\[[A-Z]+\]")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Fails a test of the lab that has not run the manual's lines that tests/advised-commands lists for it.
+"""Fails a lab test that has not run the manual's lines that tests/manual/advised-commands lists for it.
 
 It records the processes that the test starts. Those of fixtures do not count, because a fixture checks no
 effect."""

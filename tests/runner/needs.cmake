@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What each test needs of the machine, in the terms of tests/needs, which skips the test otherwise.
+# What each test needs of the machine, in the terms of tests/runner/needs, which skips the test otherwise.
 
 # need(NEED... FOR REGEX...): for the tests whose whole name matches.
 function(need)
@@ -50,7 +50,7 @@ function(zcsmgr_test name)
 	need(linter:shellcheck linter:flake8 linter:mypy FOR check.scripts)
 
 	if(needs)
-		add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/needs ${needs} -- ${ARGN})
+		add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/runner/needs ${needs} -- ${ARGN})
 		# By the line, not by the exit code, which a failing test could have too.
 		set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION "^SKIPPED: ")
 	else()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154
-# A fresh Debian in a folder, for tests/platforms and tests/bench/first-hour. They define fail(), and:
+# A fresh Debian in a folder, for tests/portability/platforms and tests/bench/first-hour. They define fail(), and:
 #     suite: the release; root: the folder; project: the working directory in there; out: for logs
 
 # in_namespaces ARGUMENT...: runs the calling script again, with "inside" before the arguments, and exits.
