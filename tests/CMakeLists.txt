@@ -119,8 +119,8 @@ set_tests_properties(model PROPERTIES LABELS sim ${busy})
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
 add_executable(zmmtactl lab/mail/zmmtactl.c)
-add_executable(old_kernel lab/harness/old_kernel.c)
-add_executable(enter lab/harness/enter.c)
+add_executable(old_kernel lab/programs/old_kernel.c)
+add_executable(enter lab/programs/enter.c)
 set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${LAB_BIN})
 # What makes and ends processes, once more with the system calls of Linux 4.18.
 foreach(name test_cgroup_tree test_mount_users test_program test_zimbra_process)
@@ -150,7 +150,7 @@ add_executable(drbd_kernel lab/drbd/drbd_kernel.c ${standin})
 target_link_libraries(drbd_kernel PRIVATE PkgConfig::FUSE3 pthread)
 add_executable(drbdadm lab/drbd/drbd_tool.c lab/drbd/standin_config.c)
 # The machine's watchdog.
-add_executable(watchdog_lab lab/harness/watchdog_lab.c)
+add_executable(watchdog_lab lab/programs/watchdog_lab.c)
 target_link_libraries(watchdog_lab PRIVATE PkgConfig::FUSE3)
 set_target_properties(drbd_kernel drbdadm watchdog_lab PROPERTIES
 	RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lab)
@@ -286,7 +286,7 @@ zcsmgr_test(init ${pytest} ${without_web} .
 set_tests_properties(init PROPERTIES TIMEOUT 900 LABELS init ${long}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
-file(GLOB check_scripts CONFIGURE_DEPENDS checks/*)
+file(GLOB check_scripts LIST_DIRECTORIES false CONFIGURE_DEPENDS checks/*)
 foreach(source ${check_scripts})
 	get_filename_component(name ${source} NAME)
 	zcsmgr_test(check.${name} ${give_way} ${source}
@@ -298,7 +298,7 @@ zcsmgr_test(check.tidy.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/checks/tidy -
 	WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(check.tidy.all PROPERTIES LABELS check ${busy})
 
-add_executable(cluster_probe lab/harness/cluster_probe.c)
+add_executable(cluster_probe lab/programs/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
 
 # The parts of vm.setup that rewrite a server's disks. Each is short enough for CI.

@@ -3,13 +3,12 @@
 
 import os
 import subprocess
-import sys
 import time
 from typing import Optional
 
+from support.lab.watched import VIP, until
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab/harness"))
-from watched import VIP, until  # noqa: E402
 
 GAP = 0.5  # seconds without a greeting that are no hiccup
 STEADY = 2  # seconds after which it is over

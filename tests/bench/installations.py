@@ -7,21 +7,19 @@ import json
 import os
 import re
 import subprocess
-import sys
 import time
 from dataclasses import dataclass, field
 from typing import Callable, Optional
 
+from support.lab import cluster, qnetd, shipped
+from support.lab.cluster import NAMES, read, run, until, write
+from support.vm import machines, pacemaker_cluster
+
+from managers import BY_HAND, ByHand, Stage, Zcsmgr
+from on_machines import say
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "vm"))
-import machines  # noqa: E402
-import cluster  # noqa: E402
-import pacemaker_cluster  # noqa: E402
-import qnetd  # noqa: E402
-import shipped  # noqa: E402
-from cluster import NAMES, read, run, until, write  # noqa: E402
-from managers import BY_HAND, ByHand, Stage, Zcsmgr  # noqa: E402
-from on_machines import say  # noqa: E402
+
 
 TRIES = 2  # of a case, and of an installation's set-up
 BMC_S = 4  # from the request until the power is off

@@ -8,9 +8,10 @@ import re
 import time
 from typing import Iterator
 
+from support.lab.cluster import SOURCE, read, run
+from support.vm.machines import DRBD_9, Machines
+
 from managers import Stage
-from cluster import SOURCE, read, run
-from machines import DRBD_9, Machines
 
 RESOURCE, DEVICE, VOLUME, DIRECTORY = "large", "/dev/drbd9", "/dev/large/replica", "/mnt/large"
 DISK, DISK_GIB = "vdc", 2400

@@ -4,15 +4,13 @@ commands. Each on the same machines, disks and cluster. Pacemaker is in installa
 
 import os
 import re
-import sys
 import time
 
+from support.lab.cluster import read, run, write
+from support.vm import guest_agent, machines
+from support.vm.machines import NAMES, LabError, until
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "vm"))
-import guest_agent  # noqa: E402
-import machines  # noqa: E402
-from cluster import read, run, write  # noqa: E402
-from machines import LabError, NAMES, until  # noqa: E402
 
 BY_HAND = "/usr/local/sbin/by-hand"
 

@@ -10,11 +10,10 @@ import sys
 import tempfile
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "vm"))
-import table  # noqa: E402
-from machines import LabError, until  # noqa: E402
-from managers import Stage  # noqa: E402
+from support.vm.machines import LabError, until
+
+import table
+from managers import Stage
 
 IDLE = 120  # seconds; one `zmcontrol status` comes in them
 SETTLE = 5

@@ -3,20 +3,17 @@
 
 import contextlib
 import json
-import os
 import statistics
-import sys
 import time
 from typing import Callable, Iterator
+
+from support.lab.cluster import BUILD, NAMES, run, until
+from support.vm.machines import MEMORY_MB, LabError
 
 from greeted import Greetings
 from large_disk import DEVICE, DIRECTORY, RESOURCE, VOLUME, LargeDisk, Options
 from scale_table import AT_LEAST, AT_MOST, Row
-from cluster import BUILD, NAMES, SOURCE, run, until
-from machines import MEMORY_MB, LabError
-
-sys.path.append(os.path.join(SOURCE, "zcsmgr/admin"))
-from snapshot.volume import CHUNK  # noqa: E402
+from snapshot.volume import CHUNK
 
 VOLUMES_GIB = (200, 2000)
 LINKS_MBIT = (100, 1000)  # for the resync of each volume

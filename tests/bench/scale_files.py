@@ -129,8 +129,8 @@ def _search(device: str, item: int) -> float:
 
 
 def _adopt(device: str, item: int, new_disk: str) -> float:
-    sys.path.insert(0, str(SOURCE / "tests/lab/harness"))
-    from setup_steps import open_pair
+    from support.setup.adoption import open_pair
+
     from verbs.setup.adopt import copy_pass, mail_copy
     for directory in ("/run", "/var/lib"):
         _run("mount", "-t", "tmpfs", "none", directory)

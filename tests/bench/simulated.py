@@ -9,8 +9,7 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-sys.path.append(os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "sim"))
-from setups import BOOT_S, TIMINGS, ZCSIM, Setup  # noqa: E402, F401
+from support.sim.setups import BOOT_S, TIMINGS, ZCSIM, Setup  # noqa: F401
 
 SUMMARY = (r"took ([\d.]+) s \(median\), ([\d.]+) s at most\n"
            r".*on average ([\d.]+) s of downtime, and ([\d.]+) restarts\n"

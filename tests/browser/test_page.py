@@ -8,20 +8,16 @@ install, so tests/run leaves it out:
 The pictures that it takes are in build-browser/: look at them after a change of the page."""
 import contextlib
 import pathlib
-import sys
 
 import pytest
+from test_web import HOSTILE, Daemon, Web, spoil
+
+from support.cli import situations, web_clusters
+from support.paths import SOURCE
 
 from chromium import Browser
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parent / "cli"))
-
-import situations  # noqa: E402
-import web_clusters  # noqa: E402
-from test_web import HOSTILE, Daemon, Web, daemon, spoil, web  # noqa: E402,F401
-
-PICTURES = HERE.parents[1] / "build-browser"
+PICTURES = SOURCE / "build-browser"
 LOOKS = {
     "phone": {"width": 390, "height": 844, "scale": 2},
     "phone-dark": {"width": 390, "height": 844, "scale": 2, "scheme": "dark"},

@@ -3,19 +3,18 @@
 import os
 import pathlib
 import subprocess
-import sys
 
 import pytest
-
-from mail_server import ADDRESS, MailServer
 from test_crash_test_clients import network, tls  # noqa: F401
 
+from support.cli.mail_server import ADDRESS, MailServer
+
+from lifecycle import directory, questions
+from lifecycle.hosts import Failed, Host, eventually, require
+from lifecycle.load import Load
+from mailtest.account import Account
+
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS), str(TESTS.parent / "zcsmgr/admin")]
-from lifecycle import directory, questions  # noqa: E402
-from lifecycle.hosts import Failed, Host, eventually, require  # noqa: E402
-from lifecycle.load import Load  # noqa: E402
-from mailtest.account import Account  # noqa: E402
 
 SETUP = ["--", "--address", "127.0.0.1/8", "--volume-group", "vg0", "--fence", "astapor=fence_lab"]
 # It runs nothing. Each host has every program and file that it is asked about, and so is part of a pair.

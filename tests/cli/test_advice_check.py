@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""tests/checks/advice and tests/lab/harness/observed.py, on a small project."""
+"""tests/checks/advice and tests/support/manual/observed.py, on a small project."""
 
 import pathlib
 import re
-import runpy
 import shutil
 import subprocess
 import sys
 
 import pytest
 
-from conftest import BUILD, DEADLINE_S, ZCSMGR
+from support.cli.command import BUILD, DEADLINE_S, ZCSMGR
+from support.manual import command_lines
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 CATALOGUE, TEST = "tests/manual/advised-commands", "tests/lab/cases/test_pair.py"
@@ -94,12 +94,13 @@ def test_a_test_of_the_lab_fails_unless_it_runs_its_lines(tmp_path):
              ("a b", ["a", "b", "--force"], "FAILED"), ("a && b", ["a\nb"], "FAILED"),
              ("a [NODE]", ["a --help"], "FAILED"), ("a b", ["echo a b"], "FAILED")]
     make_project(tmp_path, {
-        "tests/lab/cases/conftest.py": "from observed import pytest_runtest_call\n",
+        "tests/lab/cases/conftest.py": "from support.manual.observed import pytest_runtest_call\n",
         CATALOGUE: "".join(f"[lab/cases/test_pair.py::{n}]\n{case[0]}\n" for n, case in enumerate(cases)),
         TEST: "    pass\n" + "".join(f"def test_{n}():\n    subprocess.run(['true', *{case[1]}])\n"
                                      for n, case in enumerate(cases))})
-    for name in "advised.py", "command_lines.py", "observed.py":
-        shutil.copy(TESTS / "lab/harness" / name, tmp_path / "tests/lab/cases")
+    shutil.copytree(TESTS / "support", tmp_path / "tests/support")
+    for name in "conftest.py", "pytest.ini":
+        shutil.copy(TESTS / name, tmp_path / "tests")
     output = execute(sys.executable, "-m", "pytest", "-v", "--color=no", "--rootdir", tmp_path,
                      tmp_path / TEST).stdout
     assert re.findall(r"::test_\d ([A-Z]+)", output) == [case[2] for case in cases], output
@@ -107,8 +108,7 @@ def test_a_test_of_the_lab_fails_unless_it_runs_its_lines(tmp_path):
 
 
 def test_the_sources_give_every_line_that_a_real_help_prints():
-    finder = runpy.run_path(str(TESTS / "lab/harness/command_lines.py"))
-    known = {line.text for line in finder["in_manual"]()}
+    known = {line.text for line in command_lines.in_manual()}
     verbs = re.findall(r"^  ([a-z][a-z-]+) ", execute(ZCSMGR, "--help").stdout, re.M)
     assert "status" in verbs
     built = ("zcsmgr", "zcsmgrd", "zcsmgr-resource", "zcsmgr-web", "zimbra-enable-sync")
@@ -116,6 +116,6 @@ def test_the_sources_give_every_line_that_a_real_help_prints():
     for command in (*([ZCSMGR, verb] for verb in verbs), *([TESTS.parent / name] for name in scripts),
                     *([path] for path in (BUILD / "bin").iterdir() if path.name in built)):
         text = execute(*command, "--help").stdout
-        lines = list(finder["in_help"]("", text))
+        lines = list(command_lines.in_help("", text))
         assert text and {line.text for line in lines} <= known
         assert len(command) == 1 or any(line.is_displayed for line in lines), "each verb has an example"

@@ -3,7 +3,7 @@
 import pathlib
 import subprocess
 
-from machine import require
+from support.cli.machine import require
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "zcsmgr/helpers/restore/zimbra-after-restore"
 SERVER = """

@@ -12,8 +12,8 @@ import threading
 
 import pytest
 
-from conftest import run
-from machine import require
+from support.cli.command import run
+from support.cli.machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 ZABBIX = SOURCE / "build-packages" / "zabbix-agent" / "usr" / "bin"  # unpacked by tests/install

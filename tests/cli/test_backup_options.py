@@ -2,7 +2,6 @@
 """The options file of a schedule as people save it, the clock of a schedule, and a backup's coverage."""
 import pytest
 
-import test_setup  # noqa: F401 It sets the path.
 from base.outcome import UsageError
 from snapshot import coverage, options_file, record
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from conftest import run
+from support.cli.command import run
 
 CONFIG = """services = ( { name = "wiki"; nodes = [ "lys" ];
   stack = ( { type = "filesystem"; device = "/dev/sdz1"; directory = "/srv"; fstype = "ext4"; } ); } );

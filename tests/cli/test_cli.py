@@ -14,9 +14,9 @@ import time
 
 import pytest
 
-import situations
-from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
-from machine import require
+from support.cli import situations
+from support.cli.command import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from support.cli.machine import require
 
 HERE = pathlib.Path(__file__).parent
 DONE, REFUSED, FAILED, USAGE, NO_DAEMON, TIMEOUT = range(6)

@@ -8,8 +8,8 @@ import subprocess
 
 import pytest
 
-from conftest import ZCSMGR
-from two_hosts import Nodes, PATHS
+from support.cli.command import ZCSMGR
+from support.cli.two_hosts import PATHS, Nodes
 
 DONE, REFUSED, FAILED, USAGE, _, TIMEOUT = range(6)
 

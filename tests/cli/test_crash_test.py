@@ -6,10 +6,10 @@ import re
 import signal
 
 import pytest
-
-import situations
-from conftest import paper_corosync, run
 from test_cli import DONE, FAILED, OK, REFUSED, TIMEOUT, USAGE, answer_with, record
+
+from support.cli import situations
+from support.cli.command import paper_corosync, run
 
 EXAMPLE = pathlib.Path(__file__).parents[2] / "conf" / "zcsmgr.conf"
 

@@ -14,11 +14,11 @@ import threading
 import time
 
 import pytest
-
-from conftest import DEADLINE_S
-from machine import require
 from test_cli import DONE, FAILED, OK, REFUSED, record
 from test_crash_test import CHECKS, back, before, checked, looks, order, taken_over, verbs
+
+from support.cli.command import DEADLINE_S
+from support.cli.machine import require
 
 CLONE_NEWNET = 0x40000000
 UP = {25: b"220-mail\r\n220 mail\r\n", 143: b"* OK\r\n", 7143: b"* OK\r\n",

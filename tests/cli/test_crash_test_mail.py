@@ -11,12 +11,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-
-from conftest import DEADLINE_S
-from mail_server import ADDRESS, MailServer
 from test_cli import DONE, FAILED, OK, REFUSED, USAGE, answer_with
 from test_crash_test import CHECKS, back, before, crash, looks, move, order, taken_over, verbs
 from test_crash_test_clients import begin, network, tls, with_checks  # noqa: F401
+
+from support.cli.command import DEADLINE_S
+from support.cli.mail_server import ADDRESS, MailServer
 
 PROMPT = "Power off astapor? [y/N]"
 

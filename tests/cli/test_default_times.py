@@ -4,8 +4,10 @@ import pathlib
 import re
 
 import pytest
-from cibs import NODES, cib, disk, imported, pairs, primitive, tag, text_of
-from conftest import run
+
+from support.cli.cibs import NODES, cib, disk, imported, pairs, primitive, tag, text_of
+from support.cli.command import run
+
 from node.timing import TIMINGS
 from verbs.setup.files import CONTINUE_ALONE_S
 

@@ -1,17 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The state of DRBD as `setup`, `grow`, `replace-node` and `verify` get it, without a daemon."""
 import os
-import pathlib
-import sys
 
 import pytest
 
-from conftest import ZCSMGR
+from support.cli.command import ZCSMGR
 
-sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
-from base.host import Host  # noqa: E402
-from base.outcome import Failure, Refusal  # noqa: E402
-from node import drbd, replica  # noqa: E402
+from base.host import Host
+from base.outcome import Failure, Refusal
+from node import drbd, replica
 
 DOWN = drbd.State("", "", "", "", "", 0, 0)
 SIZE_KIB = 17179344860  # 16 TiB, which does not fit into 32 bits

@@ -8,8 +8,8 @@ import subprocess
 
 import pytest
 
-from conftest import BUILD
-from machine import require
+from support.cli.command import BUILD
+from support.cli.machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 COPIED = (".ci/run tests/run tests/runner/rotation tests/demo tests/runner/needs tests/runner/skipped "

@@ -1,17 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr replace-node` tests the entries of an existing zcsmgr.conf with all their settings."""
-import pathlib
-import sys
 
 import pytest
 
-from conftest import ZCSMGR
+from support.cli.command import ZCSMGR
 
-sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
-from base.console import Console  # noqa: E402
-from base.host import Host  # noqa: E402
-from base.review import Review  # noqa: E402
-from node import cluster, query  # noqa: E402
+from base.console import Console
+from base.host import Host
+from base.review import Review
+from node import cluster, query
 
 ONLY_REBOOTS = """echo '<actions><action name="reboot"/></actions>'"""
 

@@ -15,8 +15,8 @@ import tarfile
 
 import pytest
 
-from cibs import assert_is_read, cib, primitive
-from conftest import ZCSMGR, run
+from support.cli.cibs import assert_is_read, cib, primitive
+from support.cli.command import ZCSMGR, run
 
 CLUSTERS = sorted((pathlib.Path(__file__).parent / "pacemaker").glob("*.xml"))
 LEVELS = next(path for path in CLUSTERS if path.stem == "levels")

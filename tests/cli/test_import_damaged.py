@@ -8,7 +8,9 @@ import re
 
 import pytest
 
-from cibs import Refusal, assert_is_read, convert, taken, text_of
+from support.cli.cibs import assert_is_read, convert, taken, text_of
+
+from verbs.importer.source import Refusal
 
 TEXTS = [path.read_bytes() for path in sorted((pathlib.Path(__file__).parent / "pacemaker").glob("*.xml"))]
 VALUES = re.findall(rb'"([^"]*)"', b"".join(TEXTS))

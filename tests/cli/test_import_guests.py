@@ -2,7 +2,7 @@
 """`zcsmgr import` of a cluster whose nodes are virtual machines."""
 import re
 
-from cibs import NODES, cib, primitive, run, tag, unit
+from support.cli.cibs import NODES, cib, primitive, run, tag, unit
 
 GUESTS = primitive("guests", "stonith:fence_pve", ip="192.0.2.21", pve_node_auto=1,
                    pcmk_host_map="lys:101;myr:102")

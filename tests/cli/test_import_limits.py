@@ -7,10 +7,10 @@ import sys
 
 import pytest
 
+from verbs.importer import limits
+
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(SOURCE / "zcsmgr/admin"))
-from verbs.importer import limits  # noqa: E402
 
 
 def number(pattern, file="config.h"):

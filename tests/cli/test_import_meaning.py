@@ -6,7 +6,8 @@ from typing import Any, Callable, Dict, List, Optional, Tuple
 
 import pytest
 
-from cibs import NODES, Imported, assert_is_read, cib, disk, imported, meta, pairs, primitive, tag, unit
+from support.cli.cibs import (NODES, Imported, assert_is_read, cib, disk, imported, meta, pairs, primitive,
+                              tag, unit)
 
 Convert = Callable[..., Imported]
 BMCS = "".join(primitive(f"bmc{number}", "stonith:fence_ipmilan", ip=f"198.51.100.{number}",

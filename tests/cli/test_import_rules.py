@@ -6,12 +6,13 @@ import shutil
 import subprocess
 
 import pytest
-
-from cibs import cib, primitive
-from conftest import BUILD
-from verbs.importer import limits
 from test_import import FAILED, REFUSED, UNIT, import_text
 from test_import_meaning import WIKI, convert, options  # noqa: F401
+
+from support.cli.cibs import cib, primitive
+from support.cli.command import BUILD
+
+from verbs.importer import limits
 
 SOURCE = pathlib.Path(__file__).parents[2]
 

@@ -8,8 +8,8 @@ from typing import List, Optional
 
 import pytest
 
-from cibs import assert_is_read, cib, disk, imported, meta, pairs, primitive, tag, unit
-from crm_simulate import Cluster, Service
+from support.cli.cibs import assert_is_read, cib, disk, imported, meta, pairs, primitive, tag, unit
+from support.cli.crm_simulate import Cluster, Service
 
 SEEDS = int(os.environ.get("ZCSMGR_IMPORT_SEEDS", 30))
 FENCING = primitive("power", "stonith:fence_xvm")

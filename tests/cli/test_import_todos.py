@@ -2,10 +2,10 @@
 """The to-dos of `zcsmgr import`: each visible change has one, each cause has only one, and it names that
 cause."""
 import pytest
-
-from cibs import NODES, disk, meta, pairs, primitive, tag, unit
 from test_import_meaning import (ON_DISK, UNREACHABLE, WIKI, WITH_DISK, colocation, convert,  # noqa: F401
                                  group, mount, op, order, ping, prefer, stack, topology, types, vip)
+
+from support.cli.cibs import NODES, disk, meta, pairs, primitive, tag, unit
 
 MONITOR = op("monitor", interval=30)
 

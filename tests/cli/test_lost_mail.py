@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from conftest import PYTHON
+from support.cli.command import PYTHON
 
 HELPER = pathlib.Path(__file__).parents[2] / "zcsmgr" / "helpers" / "lost_mail"
 MAIL = b"Date: today\nFrom: a@got.com\nSubject: hello\n\nhello\n"

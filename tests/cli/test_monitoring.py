@@ -7,11 +7,11 @@ import re
 import subprocess
 
 import pytest
-
-import situations
-from conftest import BUILD, DEADLINE_S, ENVIRONMENT, ZCSMGR, run
-from machine import require
 from test_web import SOURCE, daemon, spoil  # noqa: F401
+
+from support.cli import situations
+from support.cli.command import BUILD, DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from support.cli.machine import require
 
 MONITORING = SOURCE / "monitoring"
 PROMTOOL = SOURCE / "build-packages" / "prometheus" / "usr" / "bin" / "promtool"  # by tests/install

@@ -2,11 +2,11 @@
 """The first line of `zcsmgr why` and of the page's banner.
 tests/lab/cases/test_outlook.py has a real pair."""
 import pytest
-
-import situations
 from test_status import show
 from test_web import Page, daemon, web  # noqa: F401
 from test_web_page import section
+
+from support.cli import situations
 
 
 def reason(code, level="warning", about="astapor", **more):

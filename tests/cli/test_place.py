@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from support.cli.command import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
 
 DONE = {"result": "done", "code": "DONE", "text": "all is done"}
 

@@ -10,16 +10,15 @@ from unittest import mock
 
 import pytest
 
-import test_setup  # noqa: F401 It sets the path.
+from support.cli.command import DEADLINE_S
+
 from base.changes import Changes
 from base.console import Console
 from base.estimate import Estimate
 from base.outcome import Failure, Interrupted, Timeout
 from base.units import GIB, KIB, MIB, TIB
-from conftest import DEADLINE_S
 from node import drbd, replica
-from snapshot import run as runs
-from snapshot import schedule
+from snapshot import run as runs, schedule
 from verbs import grow
 from verbs.verify import compare, repair, volumes
 

@@ -4,8 +4,8 @@
 import socket
 import subprocess
 
-import situations
-from conftest import BUILD, ENVIRONMENT
+from support.cli import situations
+from support.cli.command import BUILD, ENVIRONMENT
 
 
 def ask(path):

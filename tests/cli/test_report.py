@@ -9,8 +9,8 @@ import tarfile
 
 import pytest
 
-import conftest
-from two_hosts import Nodes
+from support.cli import command
+from support.cli.two_hosts import Nodes
 
 DONE, REFUSED = 0, 1
 
@@ -26,7 +26,7 @@ def nodes(tmp_path, monkeypatch):
 
 
 def report(nodes, *arguments):
-    return conftest.run("report", *arguments, environment=nodes.environment)
+    return command.run("report", *arguments, environment=nodes.environment)
 
 
 def read_archive(path):

@@ -4,12 +4,12 @@ import json
 import subprocess
 
 import pytest
-
-import situations
-from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
-from machine import require
 from test_cli import OK, answer_with
 from test_crash_test import before, checked
+
+from support.cli import situations
+from support.cli.command import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from support.cli.machine import require
 
 DRBD_8 = """version: 8.4.11 (api:1/proto:86-101)
  0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent C r-----

@@ -8,9 +8,9 @@ import subprocess
 import time
 
 import pytest
-
-from machine import require
 from test_entry_points import SOURCE, Project
+
+from support.cli.machine import require
 
 GIT = "git -c user.name=test -c user.email=test@example.org"
 HANGS = "echo $$ >../pid.new; mv ../pid.new ../pid; exec sleep 200"

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The servers of a starting resource in status, monitor, history and the progress of a command."""
 import pytest
-
-import situations
-from conftest import run
 from test_cli import OK, answer_with, record
+
+from support.cli import situations
+from support.cli.command import run
 
 ZIMBRA = {"service": "zimbra", "resource": "zimbra"}
 EVENTS = [record("ACQUIRED", "braavos has acquired zimbra", 0, service="zimbra"),

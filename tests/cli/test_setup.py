@@ -5,28 +5,27 @@ import itertools
 import json
 import pathlib
 import re
-import sys
 import time
 from unittest import mock
 
 import pytest
 
-from conftest import run
-from machine import require
+from support.cli.command import run
+from support.cli.machine import require
+
+from base import console, tagged_lines
+from base.changes import Changes
+from base.console import Console
+from base.host import Host
+from base.outcome import Failure, UsageError
+from base.plan import Step
+from node import drbd, fencing, network
+from verbs.replace_node import edits
+from verbs.setup import command as setup, files
+from verbs.setup.spec import Node, Pair, Spec
+from zimbra import holds
 
 SOURCE = pathlib.Path(__file__).parents[2]
-sys.path.append(str(SOURCE / "zcsmgr/admin"))
-from base import console, tagged_lines  # noqa: E402
-from base.changes import Changes  # noqa: E402
-from base.console import Console  # noqa: E402
-from base.host import Host  # noqa: E402
-from base.outcome import Failure, UsageError  # noqa: E402
-from base.plan import Step  # noqa: E402
-from node import drbd, fencing, network  # noqa: E402
-from verbs.replace_node import edits  # noqa: E402
-from verbs.setup import command as setup, files  # noqa: E402
-from verbs.setup.spec import Node, Pair, Spec  # noqa: E402
-from zimbra import holds  # noqa: E402
 
 
 def example_pair(**changes):

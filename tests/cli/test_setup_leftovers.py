@@ -4,9 +4,9 @@ import subprocess
 from unittest import mock
 
 import pytest
-
 from test_setup import Changes, Host, Pair, example_pair
-from base.outcome import Failure, Refusal  # test_setup has set the path
+
+from base.outcome import Failure, Refusal
 from node import disks, filesystems, replica, systemd
 from verbs.setup import former_replicas, new_zimbra, steps
 from zimbra import zimbra

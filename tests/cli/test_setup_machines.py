@@ -5,10 +5,11 @@ import json
 from unittest import mock
 
 import pytest
-
-from conftest import run
 from test_setup import SOURCE, Changes, Host, Pair, example_pair
-from base.host import quote  # test_setup has set the path
+
+from support.cli.command import run
+
+from base.host import quote
 from base.outcome import Failure
 from node import corosync, daemon, system
 from verbs.replace_node import command as replace

@@ -1,19 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What setup and replace-node say about a standby's packages and disk."""
 
-import pathlib
 import sys
 from unittest import mock
 
 import pytest
 
+from base.outcome import Refusal
+from base.units import MIB
+from node import drbd
+from verbs.replace_node import missing_disk
+from zimbra import zimbra
+
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
-from base.outcome import Refusal  # noqa: E402
-from base.units import MIB  # noqa: E402
-from node import drbd  # noqa: E402
-from verbs.replace_node import missing_disk  # noqa: E402
-from zimbra import zimbra  # noqa: E402
 
 ACTIVE = {"zimbra-core": "10.1", "zimbra-core-components": "4.0.9"}
 

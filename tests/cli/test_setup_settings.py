@@ -3,9 +3,9 @@
 import itertools
 
 import pytest
-
 from test_setup import example, example_pair, files
-from base import settings  # test_setup has set the path
+
+from base import settings
 
 PASSWORDS = dict.fromkeys(("astapor", "braavos"), "change-me")
 SYNTAXES = {"zcsmgr.conf": (settings.libconfig, lambda spec: files.zcsmgr_conf(spec, PASSWORDS)),

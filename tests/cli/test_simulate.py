@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from conftest import BUILD, ZCSMGR, paper_corosync, run
+from support.cli.command import BUILD, ZCSMGR, paper_corosync, run
 
 CONF = pathlib.Path(__file__).parents[2] / "conf"
 CONFIG = """services = ( { name = "wiki"; nodes = [ "lys", "myr" ];

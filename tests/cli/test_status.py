@@ -5,10 +5,10 @@ import pathlib
 import re
 
 import pytest
-
-import situations
-from conftest import FakeServer, run
 from test_cli import DONE, NO_DAEMON, REFUSED, TIMEOUT, answer_with
+
+from support.cli import situations
+from support.cli.command import FakeServer, run
 
 PEER_OFFLINE = {"level": "warning", "text": "braavos is offline"}
 

@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
-from conftest import DEADLINE_S, ENVIRONMENT
-from machine import require
+from support.cli.command import DEADLINE_S, ENVIRONMENT
+from support.cli.machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 UNPACK = "mkdir ../unpacked; tar -xf \"$(packaging/tarball)\" -C ../unpacked; cd ../unpacked/*"

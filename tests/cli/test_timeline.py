@@ -5,9 +5,9 @@ import re
 import time
 
 import pytest
-
-from conftest import FakeServer
 from test_cli import history, record
+
+from support.cli.command import FakeServer
 
 
 def of_node(code: str, seconds: float, node: str = "astapor", **more: object) -> dict:

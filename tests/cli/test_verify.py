@@ -9,10 +9,9 @@ import time
 
 import pytest
 
-import conftest
-import situations
-from conftest import DEADLINE_S, FakeServer, run
-from machine import require
+from support.cli import command, situations
+from support.cli.command import DEADLINE_S, FakeServer, run
+from support.cli.machine import require
 
 SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "drbd"; resource = {}; }} ); }}"""
@@ -50,8 +49,8 @@ class Node(FakeServer):
         tools = pathlib.Path(__file__).with_name("verifying_drbd.py")
         for name in "drbdadm", "drbdsetup", "modinfo":
             script(folder / "tools" / name, f'exec {sys.executable} -IS {tools} {folder} {name} "$@"')
-        (folder / "tools" / "python3").symlink_to(conftest.PYTHON)
-        script(folder / "zcsmgr", ENTER.format(folder=folder, zcsmgr=conftest.ZCSMGR))
+        (folder / "tools" / "python3").symlink_to(command.PYTHON)
+        script(folder / "zcsmgr", ENTER.format(folder=folder, zcsmgr=command.ZCSMGR))
         self.configure(zimbra=["r0"])
         self.has(volume())
         super().__init__(folder / "socket")
@@ -85,7 +84,7 @@ class Node(FakeServer):
 def node(tmp_path, monkeypatch):
     require("namespaces")
     made = Node(tmp_path)
-    monkeypatch.setattr(conftest, "ZCSMGR", tmp_path / "zcsmgr")
+    monkeypatch.setattr(command, "ZCSMGR", tmp_path / "zcsmgr")
     yield made
     made.close()
 

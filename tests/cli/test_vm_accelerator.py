@@ -13,9 +13,7 @@ HANGS = 'echo "Probing EDD" >"$console"; exec sleep 60'
 
 @pytest.fixture
 def accelerator(monkeypatch):
-    for folder in ("lab/harness", "vm"):
-        monkeypatch.syspath_prepend(TESTS / folder)
-    module = importlib.import_module("accelerator")
+    module = importlib.import_module("support.vm.accelerator")
     monkeypatch.setattr(module, "DEVICE", os.devnull)
     monkeypatch.delenv("ZCSMGR_VM_ACCEL", raising=False)
     return module

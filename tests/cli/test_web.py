@@ -16,10 +16,10 @@ from typing import Optional
 
 import pytest
 from prometheus_client.openmetrics.parser import text_string_to_metric_families
-
-import situations
-from conftest import BUILD, DEADLINE_S, ENVIRONMENT, FakeServer, run
 from test_cli import takeover
+
+from support.cli import situations
+from support.cli.command import BUILD, DEADLINE_S, ENVIRONMENT, FakeServer, run
 
 HOSTILE = "<script>alert('1')</script> \"&amp;\\ \n\u202e\x07"
 SOURCE = pathlib.Path(__file__).parents[2]

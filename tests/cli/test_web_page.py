@@ -4,12 +4,11 @@ browser."""
 import re
 
 import pytest
-
-import situations
-import web_clusters
-from conftest import run
 from test_cli import record, takeover
 from test_web import Daemon, Page, Web, daemon, web  # noqa: F401
+
+from support.cli import situations, web_clusters
+from support.cli.command import run
 
 
 def section(source: str, name: str) -> str:

@@ -5,10 +5,9 @@ import pathlib
 import re
 import signal
 import subprocess
-import sys
 import time
 
-from conftest import BUILD, DEADLINE_S
+from support.cli.command import BUILD, DEADLINE_S
 
 CAMPAIGN = pathlib.Path(__file__).parents[1] / "sim" / "campaign"
 
@@ -80,8 +79,7 @@ def test_the_promises_explain_each_excuse():
 
 
 def test_random_schedules_of_the_recommended_installation_have_the_times_of_setup():
-    sys.path.append(str(CAMPAIGN.parent))
-    from setups import Setup
+    from support.sim.setups import Setup
 
     def settings(lines):
         text = re.sub(r"(\d+)s\b", r"\g<1>000ms", "\n".join(lines)).replace(" nodes node1 node2", "")

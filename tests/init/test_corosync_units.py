@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from box import HERE, Box, until
+from support.init.box import Box, until
+from support.paths import SOURCE
 
-SOURCE = HERE.parents[1]
 UNITS = "/etc/systemd/system"
 NODE = """totem {
     version: 2

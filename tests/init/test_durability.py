@@ -7,9 +7,9 @@ import subprocess
 
 import pytest
 
-from box import HERE, Box
+from support.init.box import Box
+from support.paths import SOURCE
 
-SOURCE = HERE.parents[1]
 PACKAGES = ("postgresql", "dovecot-core", "postfix", "nfs-kernel-server", "resource-agents")
 DURABILITY, UNCHECKED, LOCAL = ("error", "durability"), ("warning", "durability"), ("error", "local-data")
 

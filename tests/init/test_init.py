@@ -15,7 +15,7 @@ import time
 
 import pytest
 
-from box import until
+from support.init.box import until
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD",
                                     pathlib.Path(__file__).parents[2] / "build")).resolve()

@@ -4,9 +4,10 @@
 import re
 
 import pytest
-
-from box import HERE, Box, until
 from test_systemd import SLEEPER, findings, watch  # noqa: F401
+
+from support.init.box import Box, until
+from support.paths import SOURCE
 
 BELOW = ("blk-availability.service", "iscsid.service", "open-iscsi.service", "libvirtd.service")
 TARGETS = ("remote-fs.target", "resource-agents-deps.target")
@@ -15,7 +16,7 @@ TARGETS = ("remote-fs.target", "resource-agents-deps.target")
 @pytest.fixture
 def box(tmp_path):
     """Its zcsmgr.service has the real order, and takes for ever to stop."""
-    order = re.findall(r"^After=.*\n", (HERE.parents[1] / "init/zcsmgr.service.in").read_text(), re.M)
+    order = re.findall(r"^After=.*\n", (SOURCE / "init/zcsmgr.service.in").read_text(), re.M)
     made = Box(tmp_path)
     made.write("/etc/systemd/system/zcsmgr.service",
                f"[Unit]\n{''.join(order)}{SLEEPER}ExecStop=sleep 1000\nTimeoutStopSec=1000\n")

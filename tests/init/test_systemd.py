@@ -10,7 +10,8 @@ import time
 
 import pytest
 
-from box import HERE, Box, until
+from support.init.box import Box, until
+from support.paths import SOURCE
 
 SLEEPER = "[Service]\nExecStart=sleep 1000\n"
 
@@ -342,7 +343,7 @@ def test_check_does_not_wait_for_a_bus_that_is_not_there(box):
 
 def test_a_shutdown_is_no_failure_and_the_daemon_can_still_stop_the_unit(tmp_path, watch):
     """The daemon's own unit is ordered as the one here, so that D-Bus ends after it."""
-    order = next(line for line in (HERE.parents[1] / "init/zcsmgr.service.in").read_text().splitlines()
+    order = next(line for line in (SOURCE / "init/zcsmgr.service.in").read_text().splitlines()
                  if "dbus" in line)
     box = Box(tmp_path)
     box.unit("daemon.service", f"[Unit]\n{order}\n{SLEEPER}ExecStop=sleep 1000\nTimeoutStopSec=1000\n")

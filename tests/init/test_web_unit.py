@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from box import BUILD, Box, until
+from support.init.box import BUILD, Box, until
 
 PACKAGING = pathlib.Path(__file__).resolve().parents[2] / "packaging"
 ASK = """import urllib.request

@@ -9,15 +9,15 @@ import subprocess
 import sys
 import time
 
+from support.lab.cluster import BOARD_S, BUILD, Cluster
+from support.lab.faults import SESSION_S
+from support.lab.shipped import RECOMMENDED
+from support.lab.watched import NAMES, VIP, Auditor, LabError
+from support.lab.witness import Witness
+from support.vm.machines import Machines
+
 BASE = os.environ["ZCSMGR_LAB"] = "/tmp/zcsmgr-demo"
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path += [os.path.join(TESTS, "lab/harness"), os.path.join(TESTS, "vm")]
-from bmc import SESSION_S  # noqa: E402
-from cluster import BOARD_S, BUILD, Cluster  # noqa: E402
-from machines import Machines  # noqa: E402
-from shipped import RECOMMENDED  # noqa: E402
-from watched import NAMES, VIP, Auditor, LabError  # noqa: E402
-from witness import Witness  # noqa: E402
 
 KINDS = {  # how to look around, and what cuts the power
     True: (Machines, "vm/vm", "exec astapor zcsmgr status",

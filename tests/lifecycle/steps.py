@@ -8,7 +8,8 @@ import shlex
 import time
 from typing import Callable
 
-import manual
+from support.manual import manual
+
 from lifecycle import directory, outages, undo
 from lifecycle.hosts import COMMAND_S, Host, Untested, as_zimbra, eventually, require
 from lifecycle.run import KEPT, Json, Run, adapted

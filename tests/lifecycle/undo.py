@@ -3,7 +3,8 @@
 
 import re
 
-import manual
+from support.manual import manual
+
 from lifecycle.hosts import Failed, Host, Untested, require
 from lifecycle.run import Run
 

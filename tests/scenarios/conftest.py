@@ -1,15 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Tests that are the same in the lab and, with --machines, on real kernels."""
 
-import os
-import sys
 
 import pytest
 
-TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path[:0] = [os.path.join(TESTS, "lab/harness"), os.path.join(TESTS, "vm")]
-from stage import (active, built, burst, lab, mail, passive,  # noqa: E402, F401
-                   pytest_runtest_makereport, pytest_terminal_summary)
+from support.lab.stage import (active, built, burst, lab, mail, passive,  # noqa: F401
+                               pytest_runtest_makereport, pytest_terminal_summary)
 
 
 def pytest_addoption(parser):
@@ -25,7 +21,7 @@ def pytest_configure(config):
 @pytest.fixture(scope="session")
 def kind(request):
     if request.config.getoption("--machines"):
-        from machines import Machines
+        from support.vm.machines import Machines
         return Machines
-    from cluster import Cluster
+    from support.lab.cluster import Cluster
     return Cluster

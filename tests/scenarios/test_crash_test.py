@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from watched import NAMES
+from support.lab.watched import NAMES
 
 LAB = {"mode": "fencing"}
 BACK_S = 300  # until the node has booted and its copy is renewed

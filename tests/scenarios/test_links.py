@@ -2,7 +2,7 @@
 """Cables and switches: lan has the clients and a ring of the cluster, disk the replication and
 another ring."""
 
-from watched import NAMES
+from support.lab.watched import NAMES
 
 LAB = {"mode": "fencing"}
 

@@ -3,8 +3,8 @@
 
 import pytest
 
-from watched import NAMES
-from witness import Witness
+from support.lab.watched import NAMES
+from support.lab.witness import Witness
 
 LAB = {"mode": "fencing"}
 ANSWER_S = 20  # after which the kernel's handler gives up

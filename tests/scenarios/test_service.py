@@ -3,7 +3,7 @@
 
 import pytest
 
-from watched import NAMES, VIP
+from support.lab.watched import NAMES, VIP
 
 LAB = {"mode": "fencing"}
 

@@ -10,12 +10,12 @@ import time
 
 import pytest
 
-import shipped
-from machines import DRBD_9, NAMES
-from sequences import (active, advice, assert_full_resync_from, follow, mail, move_and_verify,  # noqa: F401
-                       recover)
-from snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, saved_journals,  # noqa: F401
-                       write_after_snapshot)
+from support.lab import shipped
+from support.vm.machines import DRBD_9, NAMES
+from support.vm.sequences import (active, advice, assert_full_resync_from, follow, mail,  # noqa: F401
+                                  move_and_verify, recover)
+from support.vm.snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, saved_journals,  # noqa: F401
+                                  write_after_snapshot)
 
 LAB = {"mode": "recommended"}
 CONFIGURATION = "/etc/zcsmgr/zcsmgr.conf"

@@ -8,10 +8,11 @@ import subprocess
 
 import pytest
 
-from bare import OPTIONS, BareMachines, bare_machines
-from description import ZIMBRA_ID
-from machines import SOURCE, VIP, qnetd, read, write
-from stage import audited
+from support.lab import qnetd
+from support.lab.stage import audited
+from support.vm.bare import OPTIONS, BareMachines, bare_machines
+from support.vm.machines import SOURCE, VIP, read, write
+from support.zimbra.description import ZIMBRA_ID
 
 PATCH_LEVEL, LARGE = "/opt/zimbra/lib/patch-level", "/opt/zimbra/store2/large.msg"
 HSM = "/srv/hsm"  # a directory that was saved elsewhere

@@ -6,9 +6,9 @@ import time
 
 import pytest
 
-from bare import ADOPT, PLAIN_SERVER, Session, bare_machines
-from machines import VIP
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.vm.bare import ADOPT, PLAIN_SERVER, Session, bare_machines
+from support.vm.machines import VIP
 
 # A part of Zimbra that stops last and starts first, and lists every file then. zcsmgr removes pid files.
 INVENTORY = r"""#!/bin/sh

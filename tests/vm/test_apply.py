@@ -6,10 +6,10 @@ import json
 
 import pytest
 
-import mistakes
-from applying import DRBD, IN_FORCE, ZCSMGR, edit, text
-from machines import SSH_LOGIN, Machines
-from stage import audited
+from support.lab import mistakes
+from support.lab.applying import DRBD, IN_FORCE, ZCSMGR, edit, text
+from support.lab.stage import audited
+from support.vm.machines import SSH_LOGIN, Machines
 
 # A reboot of an emulated machine takes minutes. The other accepted mistakes only restart the standby's DRBD.
 REBOOTED = ("ping-int-wrong", "c-max-rate-wrong1")

@@ -9,10 +9,10 @@ import time
 
 import pytest
 
-from machines import BASE
-from on_lvm import OnLvm
-from repositories import EXAMPLE
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.vm.machines import BASE
+from support.vm.on_lvm import OnLvm
+from support.vm.repositories import EXAMPLE
 
 UNIT = "zcsmgr-backup@zimbra"
 SPARSE = "/opt/zimbra/data/ldap/mdb/db/data.mdb"

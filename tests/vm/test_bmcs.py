@@ -6,7 +6,7 @@ from typing import Iterator
 
 import pytest
 
-from machines import Machines
+from support.vm.machines import Machines
 
 
 @pytest.fixture

@@ -4,10 +4,10 @@ the schedule over. The tests run in this order."""
 
 import pytest
 
-from bare import NEW_PAIR, bare_machines
-import manual
-from repositories import Restic, let_a_day_pass
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.manual import manual
+from support.vm.bare import NEW_PAIR, bare_machines
+from support.vm.repositories import Restic, let_a_day_pass
 
 UNIT = "zcsmgr-backup@zimbra"
 # The manual's disks on these machines.

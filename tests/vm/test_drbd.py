@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Disks that only a real kernel has."""
 
-from machines import DRBD_9
-from slow_standby import names_standby, slow_link
-from watched import NAMES
+from support.lab.slow_standby import names_standby, slow_link
+from support.lab.watched import NAMES
+from support.vm.machines import DRBD_9
 
 
 def test_the_disk_of_the_active_fails(lab, mail, active, passive):

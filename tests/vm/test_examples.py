@@ -7,10 +7,10 @@ import subprocess
 
 import pytest
 
-import examples
-from examples import EXAMPLES, PATIENCE_S
-from machines import IMAGES
-from stage import reset
+from support.lab.stage import reset
+from support.vm import examples
+from support.vm.examples import EXAMPLES, PATIENCE_S
+from support.vm.machines import IMAGES
 
 SEND = """import smtplib, sys
 with smtplib.SMTP(sys.argv[1], timeout=10) as server:

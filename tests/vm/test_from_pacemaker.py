@@ -9,11 +9,11 @@ import time
 
 import pytest
 
-import pacemaker_cluster
-import transcript
-from machines import SSH_LOGIN
-from stage import audited, counted, reset
-from watched import NAMES, VIP
+from support.lab.stage import audited, counted, reset
+from support.lab.watched import NAMES, VIP
+from support.manual import transcript
+from support.vm import pacemaker_cluster
+from support.vm.machines import SSH_LOGIN
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "from-pacemaker.md"
 BLOCK = re.compile(r"\bOn (both nodes|one node|the active node):\n\n((?: {4}.*\n)+)", re.M)

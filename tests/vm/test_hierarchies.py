@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from cluster import write
+from support.lab.cluster import write
 
 LAB = {"boot": False}
 LEGACY = "systemd.unified_cgroup_hierarchy=0 systemd.legacy_systemd_cgroup_controller=1"

@@ -7,10 +7,10 @@ import shlex
 
 import pytest
 
-import manual
-from bare import ADOPT, PLAIN_SERVER, bare_machines
-from machines import BMC_PASSWORD, VIP
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.manual import manual
+from support.vm.bare import ADOPT, PLAIN_SERVER, bare_machines
+from support.vm.machines import BMC_PASSWORD, VIP
 
 NEW_PASSWORD = "second"
 NETWORK_CONFIGURATION = "/etc/systemd/system/lab-boot.service.d"

@@ -5,7 +5,7 @@ and nobody notices."""
 
 import pytest
 
-from watched import NAMES
+from support.lab.watched import NAMES
 
 # As tests/vm/guest/lab-boot gives them, {} being the node's number.
 ADDRESSES = {"eth0": "172.17.18.19{}/24", "eth1": "10.77.2.{}/24", "eth2": "10.77.3.{}/24"}

@@ -9,10 +9,10 @@ import time
 
 import pytest
 
-import obstacles
-from machines import NAMES, VIP
-from sequences import active, mail  # noqa: F401
-from snapshots import Pair, saved_journals  # noqa: F401
+from support.lab import obstacles
+from support.vm.machines import NAMES, VIP
+from support.vm.sequences import active, mail  # noqa: F401
+from support.vm.snapshots import Pair, saved_journals  # noqa: F401
 
 LAB = {"mode": "recommended"}
 STOP_TIMEOUT_S = 60  # the default for a file system

@@ -6,8 +6,8 @@ import time
 
 import pytest
 
-from machines import Machines
-from watched import NAMES
+from support.lab.watched import NAMES
+from support.vm.machines import Machines
 
 LAB = {"mode": "recommended"}
 STALL_S = 25

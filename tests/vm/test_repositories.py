@@ -8,10 +8,10 @@ import os
 
 import pytest
 
-from machines import BASE
-from on_lvm import OnLvm
-from repositories import EXAMPLE, Borg, Restic, let_a_day_pass
-from stage import audited
+from support.lab.stage import audited
+from support.vm.machines import BASE
+from support.vm.on_lvm import OnLvm
+from support.vm.repositories import EXAMPLE, Borg, Restic, let_a_day_pass
 
 UNIT = "zcsmgr-backup@zimbra"
 OLD, OLD_MAILS = "/opt/zimbra/store/old", 500

@@ -6,10 +6,10 @@ Each test leaves the journals of both nodes in vm-logs/ of the build directory."
 
 import pytest
 
-from machines import NAMES
-from snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, reboot, rollback_events,  # noqa: F401
-                       saved_journals, wait_writing_alone, write_after_snapshot)
-from stage import counted
+from support.lab.stage import counted
+from support.vm.machines import NAMES
+from support.vm.snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, reboot,  # noqa: F401
+                                  rollback_events, saved_journals, wait_writing_alone, write_after_snapshot)
 
 LAB = {"mode": "recommended"}
 

@@ -11,13 +11,12 @@ import time
 
 import pytest
 
-import qnetd
-import shipped
-from machines import NAMES, cluster
-from sequences import (active, advice, assert_full_resync_from, follow, mail, move_and_verify,  # noqa: F401
-                       recover)
-from snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, saved_journals,  # noqa: F401
-                       wait_writing_alone, write_after_snapshot)
+from support.lab import cluster, qnetd, shipped
+from support.vm.machines import NAMES
+from support.vm.sequences import (active, advice, assert_full_resync_from, follow, mail,  # noqa: F401
+                                  move_and_verify, recover)
+from support.vm.snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, saved_journals,  # noqa: F401
+                                  wait_writing_alone, write_after_snapshot)
 
 LAB = {"mode": "recommended"}
 NEW_QUORUM_HOST = "10.77.3.10"

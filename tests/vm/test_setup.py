@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from bare import ADOPT, FENCE, NEW_PAIR, PLAIN_SERVER, THIRD, bare_machines
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.vm.bare import ADOPT, FENCE, NEW_PAIR, PLAIN_SERVER, THIRD, bare_machines
 
 COMMAND = f"{NEW_PAIR} --volume-group vg0 --size 300M --qdevice volantis --crash-test"
 TRACES = ("find /etc /var/lib/zcsmgr/setup.json -path /etc/lvm -prune -o -printf '%p %T@\\n' || true\n"

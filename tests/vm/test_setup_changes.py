@@ -9,8 +9,8 @@ import time
 
 import pytest
 
-from bare import FENCE, NEW_PAIR, bare_machines, qnetd, run
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.vm.bare import FENCE, NEW_PAIR, bare_machines, qnetd, run
 
 SETUP = "zcsmgr setup braavos --yes"
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"

@@ -3,8 +3,8 @@
 
 import pytest
 
-from bare import FENCE, bare_machines, qnetd
-from stage import audited
+from support.lab.stage import audited
+from support.vm.bare import FENCE, bare_machines, qnetd
 
 FILES = ("cd /etc; find hosts corosync drbd.d zcsmgr postfix dovecot postgresql exports* nfs* systemd -type "
          "f -printf '%p %U %m\\n' -exec md5sum {} + | sort")

@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from bare import NEW_PAIR, THIRD, bare_machines
-from stage import audited, counted
+from support.lab.stage import audited, counted
+from support.vm.bare import NEW_PAIR, THIRD, bare_machines
 
 COMMAND = f"{NEW_PAIR} --disk /dev/vdb --qdevice volantis"
 MENU = "\nConfiguring zcs-ha"  # The packages are installed, and nothing has synced what their scripts wrote.

@@ -3,10 +3,10 @@
 
 import pytest
 
-import bare
-import wan
-from machines import NAMES, qnetd, read
-from stage import audited, counted
+from support.lab import qnetd, wan
+from support.lab.stage import audited, counted
+from support.vm import bare
+from support.vm.machines import NAMES, read
 
 COMMAND = (f"{bare.NEW_PAIR.replace('10.77.2.0/24', 'none')} --volume-group vg0 --size 300M "
            f"--qdevice {qnetd.ADDRESS} --peer-address {wan.VIPS[2]} --dns-server {wan.DNS} "

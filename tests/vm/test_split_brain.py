@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from stage import audited, counted, reset
-from watched import NAMES, until
+from support.lab.stage import audited, counted, reset
+from support.lab.watched import NAMES, until
 
 LOST = 7  # mails that only braavos has
 

@@ -3,7 +3,7 @@
 
 import signal
 
-from watched import NAMES
+from support.lab.watched import NAMES
 
 
 def restarts(lab, node):

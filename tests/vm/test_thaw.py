@@ -4,7 +4,7 @@ simulator, the pledge and docs/drbd.md rely on these facts."""
 
 import pytest
 
-from machines import DRBD_9, Machines
+from support.vm.machines import DRBD_9, Machines
 
 LAB = {"mode": "manual"}
 BLOCK = "bs=4096 count=1 status=none"

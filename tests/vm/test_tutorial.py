@@ -5,12 +5,11 @@ import re
 
 import pytest
 
-import manual
-import transcript
-from bare import FENCE, Session, bare_machines
-from machines import BMC_PASSWORD, NAMES, VIP, read
-from repositories import SERVER, Restic
-from stage import audited
+from support.lab.stage import audited
+from support.manual import manual, transcript
+from support.vm.bare import FENCE, Session, bare_machines
+from support.vm.machines import BMC_PASSWORD, NAMES, VIP, read
+from support.vm.repositories import SERVER, Restic
 
 PAGE = (manual.DOCS / "tutorial.md").read_text(encoding="utf-8")
 WHERE = re.compile(r"[Oo]n (`\w+`|both nodes)[^`\n]*:\n\n((?: {4}.*\n|\n)+)")

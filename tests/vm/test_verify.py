@@ -4,10 +4,10 @@
 import json
 
 import pytest
-
-from machines import Machines
 from test_drbd import rate
-from watched import NAMES
+
+from support.lab.watched import NAMES
+from support.vm.machines import Machines
 
 # Beyond the file system, so that no mail overwrites them. The third is the last block of the volume.
 BLOCKS = (158720, 160000, 163825)

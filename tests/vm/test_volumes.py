@@ -3,7 +3,7 @@
 
 import pytest
 
-from machines import DRBD_9, Machines
+from support.vm.machines import DRBD_9, Machines
 
 FENCING = "fencing resource-and-stonith;"
 RESOURCE = f"""resource pg {{

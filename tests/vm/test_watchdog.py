@@ -15,8 +15,8 @@ import time
 
 import pytest
 
-import guest_agent
-from stage import reset
+from support.lab.stage import reset
+from support.vm import guest_agent
 
 ROUNDS = range(int(os.environ.get("ZCSMGR_ROUNDS", "1")))
 SHORT = len(ROUNDS) > 1

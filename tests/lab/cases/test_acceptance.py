@@ -6,11 +6,11 @@ import subprocess
 
 import pytest
 
-from bare_hosts import THIRD
-from cluster import read, write
-from site_hosts import EDGE, SiteHosts
-from stage import audited
-from systemd_cluster import is_debian_12
+from support.lab.cluster import read, write
+from support.lab.stage import audited
+from support.lab.systemd_cluster import is_debian_12
+from support.setup.bare_hosts import THIRD
+from support.zimbra.site_hosts import EDGE, SiteHosts
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, as all nodes with systemd do")
 

@@ -3,9 +3,9 @@
 
 import pytest
 
-from site_hosts import MasterHosts
-from stage import audited
-from systemd_cluster import is_debian_12
+from support.lab.stage import audited
+from support.lab.systemd_cluster import is_debian_12
+from support.zimbra.site_hosts import MasterHosts
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, as all nodes with systemd do")
 

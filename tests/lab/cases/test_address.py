@@ -7,14 +7,14 @@ import time
 
 import pytest
 
-import netfs_util
-import advice
-import obstacles
-from netfs_util import (Driver, Lan, addresses_of, mac_of, neighbour, reaches, until)
+from support.drivers import netfs_util
+from support.drivers.netfs_util import Driver, Lan, addresses_of, mac_of, neighbour, reaches, until
+from support.lab import obstacles
+from support.manual import advice
 
 IP4 = "10.77.0.100"
 IP6 = "fd77::100"
-HELPER = netfs_util.__file__
+HELPER = netfs_util.IN_NAMESPACE
 NODES = {"a": ("10.77.0.1/24", "fd77::1/64"), "b": ("10.77.0.2/24", "fd77::2/64"),
          "client": ("10.77.0.9/24", "fd77::9/64")}
 

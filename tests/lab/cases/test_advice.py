@@ -5,9 +5,9 @@ import json
 import os
 import re
 
-import advice
-from by_hand import ssh_to_braavos, type_on
-from reloading import reloaded
+from support.lab.by_hand import ssh_to_braavos, type_on
+from support.lab.reloading import reloaded
+from support.manual import advice
 
 LAB = {"mode": "manual"}
 

@@ -5,10 +5,10 @@ import os
 import re
 
 import pytest
-
-from cluster import until
-from reloading import reloaded
 from test_configuration import file  # noqa: F401
+
+from support.lab.cluster import until
+from support.lab.reloading import reloaded
 
 LAB = {"mode": "fencing", "token": 1000}
 

@@ -3,8 +3,8 @@
 
 import pytest
 
-from cluster import until
-from telling import telling
+from support.lab.cluster import until
+from support.lab.telling import telling
 
 LAB = {"nodes": 3, "mode": "fencing"}
 

@@ -4,13 +4,12 @@
 import json
 
 import pytest
-
-import obstacles
-import shipped
-from applying import (AUTHKEY, COROSYNC, DRBD, HOSTS, IN_FORCE, MOUNT_OPTION, ZCSMGR, apply, edit,
-                      keeping_files, run, text)
 from test_quorum_host import NEW, OLD, connected_to, kind  # noqa: F401
 from test_split_brain import stop_daemon
+
+from support.lab import obstacles, shipped
+from support.lab.applying import (AUTHKEY, COROSYNC, DRBD, HOSTS, IN_FORCE, MOUNT_OPTION, ZCSMGR, apply, edit,
+                                  keeping_files, run, text)
 
 LAB = {"mode": "fencing", "token": 3000, "qdevice": shipped.QDEVICE, "watchdog": 10, "lease": 30}
 

@@ -4,11 +4,11 @@
 import itertools
 
 import pytest
-
-import shipped
-from applying import (BAD_MOUNT_OPTION, COROSYNC, DRBD, MOUNT_OPTION, ZCSMGR, Interrupter, apply, edit, files,
-                      is_unfinished, keeping_files, text, wait_healthy)
 from test_quorum_host import NEW, OLD, connected_to, kind, wait_ready  # noqa: F401
+
+from support.lab import shipped
+from support.lab.applying import (BAD_MOUNT_OPTION, COROSYNC, DRBD, MOUNT_OPTION, ZCSMGR, Interrupter, apply,
+                                  edit, files, is_unfinished, keeping_files, text, wait_healthy)
 
 LAB = {**shipped.RECOMMENDED, "token": 3000}
 RECORD = "change.json"

@@ -5,17 +5,13 @@ tests/vm/test_apply.py has the resource file. `-k sample` plays a fixed sample."
 import gzip
 import os
 import re
-import sys
 
 import pytest
 
-import applying
-import mistakes
-import qnetd
-import shipped
-from applying import COROSYNC, ZCSMGR
-from cluster import PACKAGES, SOURCE, Cluster, write
-from stage import audited
+from support.lab import applying, mistakes, qnetd, shipped
+from support.lab.applying import COROSYNC, ZCSMGR
+from support.lab.cluster import PACKAGES, Cluster, write
+from support.lab.stage import audited
 
 LAB = shipped.RECOMMENDED
 PASSWORD = "change-me"
@@ -84,7 +80,6 @@ def test_a_mistake_is_refused_undone_or_harmless(built, judges, path, name):
 
 
 def test_every_key_of_the_corosync_manual_is_known():
-    sys.path.insert(0, os.path.join(SOURCE, "zcsmgr", "admin"))
     from verbs.copy_config.corosync_keys import KEYS
     known = {key.rpartition(".")[2] for key in KEYS} | {"linknumber", "ringX_addr"}
     with gzip.open(f"{PACKAGES}/corosync/usr/share/man/man5/corosync.conf.5.gz", "rt") as manual:

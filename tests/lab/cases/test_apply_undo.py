@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-import shipped
-from applying import (AUTHKEY, BAD_MOUNT_OPTION, COROSYNC, DRBD, IN_FORCE, MOUNT_OPTION, ZCSMGR, Interrupter,
-                      apply, edit, files, keeping_files, text, wait_healthy)
-from by_hand import ssh_to, type_on
-from cluster import write
+from support.lab import shipped
+from support.lab.applying import (AUTHKEY, BAD_MOUNT_OPTION, COROSYNC, DRBD, IN_FORCE, MOUNT_OPTION, ZCSMGR,
+                                  Interrupter, apply, edit, files, keeping_files, text, wait_healthy)
+from support.lab.by_hand import ssh_to, type_on
+from support.lab.cluster import write
 
 LAB = {**shipped.RECOMMENDED, "token": 3000}
 WINDOW, RATE = ("window = 600", "window = 700"), ("disk {", "disk {\n\t\tresync-rate 40000;")

@@ -3,7 +3,7 @@
 
 import signal
 
-from applying import COROSYNC, IN_FORCE, ZCSMGR, apply, edit, text
+from support.lab.applying import COROSYNC, IN_FORCE, ZCSMGR, apply, edit, text
 
 LAB = {"mode": "third-vote", "nodes": 3, "token": 3000}
 

@@ -5,8 +5,8 @@ import subprocess
 
 import pytest
 
-from cluster import serves_mail
-from watched import VIP
+from support.lab.cluster import serves_mail
+from support.lab.watched import VIP
 
 
 @pytest.mark.parametrize("address, is_server", [("0.0.0.0", True), (VIP, True), ("172.17.18.192", False)])

@@ -5,7 +5,7 @@ import os
 import subprocess
 import sys
 
-import cgroups
+from support.lab import cgroups
 
 SERVES_ITSELF = r"""
 import ctypes, os, struct, sys, threading

@@ -10,7 +10,7 @@ import time
 
 import pytest
 
-from corosync_nodes import DEADLINE_S, QUORUM, Nodes, child_of, wait_until
+from support.lab.corosync_nodes import DEADLINE_S, QUORUM, Nodes, child_of, wait_until
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[3] / "build"))
 PROBE = os.environ.get("CLUSTER_PROBE", str(BUILD / "bin" / "cluster_probe"))

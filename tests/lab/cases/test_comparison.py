@@ -6,10 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
-import advice
-from cluster import Cluster
-from package_cluster import STAND_INS
-from reloading import reloaded
+from support.lab.cluster import Cluster
+from support.lab.reloading import reloaded
+from support.manual import advice
+from support.zimbra.package_cluster import STAND_INS
 
 SPOOL = "/var/spool/cron/crontabs/zimbra"
 BOOT = "/etc/systemd/system/multi-user.target.wants/corosync.service"

@@ -3,8 +3,8 @@
 
 import pytest
 
-from cluster import NAMES, Cluster, read, until, write
-from reloading import distribute
+from support.lab.cluster import NAMES, Cluster, read, until, write
+from support.lab.reloading import distribute
 
 FILE = ("etc", "upper", "zcsmgr", "zcsmgr.conf")
 TAKEN = "172.17.18.10"  # by the client

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two nodes with BMCs and no third vote: a standby that loses all power cannot be fenced."""
 
-from cluster import Cluster
-from witness import Witness
+from support.lab.cluster import Cluster
+from support.lab.witness import Witness
 
 # The lowest value that the file accepts. Twice the fencing delay is longer, and takes its place.
 LAB = {"mode": "fencing", "token": 1000, "continue_alone_after": 40}

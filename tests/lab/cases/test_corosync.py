@@ -5,7 +5,7 @@ import signal
 
 import pytest
 
-from cluster import until
+from support.lab.cluster import until
 
 
 def stop(lab, node, how):

@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-import advice
-import shipped
-from by_hand import type_on
+from support.lab import shipped
+from support.lab.by_hand import type_on
+from support.manual import advice
 
 LAB = {"mode": "third-vote", "token": shipped.TOKEN_MS, "lease": 10, "qdevice": shipped.QDEVICE}
 LONGER_S = 30

@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from zimbra_clients import read_mailbox
-from zimbra_cluster import ZimbraCluster
+from support.zimbra.zimbra_clients import read_mailbox
+from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {"mode": "fencing", "start": "parallel"}
 COMMAND = ("--json", "crash-test", "--yes", "--mailbox", "bob@got.com", "--password-file", "/run/password")

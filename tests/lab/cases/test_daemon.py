@@ -3,7 +3,7 @@
 
 import signal
 
-from cluster import until
+from support.lab.cluster import until
 
 
 def untouched(lab, before):

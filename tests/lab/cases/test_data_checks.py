@@ -9,8 +9,8 @@ import re
 
 import pytest
 
-from cluster import SOURCE
-from zimbra_cluster import ZimbraCluster
+from support.lab.cluster import SOURCE
+from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {"mode": "fencing"}
 PATIENCE_S = 300

@@ -9,10 +9,10 @@ import uuid
 
 import pytest
 
-import advice
-from cluster import SOURCE
-from zimbra_clients import queued, read_mailbox, send_mail
-from zimbra_cluster import ZimbraCluster
+from support.lab.cluster import SOURCE
+from support.manual import advice
+from support.zimbra.zimbra_clients import queued, read_mailbox, send_mail
+from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {"mode": "fencing"}
 PATIENCE_S = 300

@@ -5,10 +5,10 @@ import contextlib
 import json
 
 import pytest
-
-from cluster import SOURCE
-from reloading import reloaded
 from test_comparison import check, differences, put  # noqa: F401
+
+from support.lab.cluster import SOURCE
+from support.lab.reloading import reloaded
 
 LAB = {"mode": "fencing", "board_s": 0.5}
 COROSYNC = "/etc/corosync/corosync.conf"

@@ -7,9 +7,9 @@ import uuid
 
 import pytest
 
-from reloading import distribute, exchange_heartbeats
-from zimbra_clients import MailLoad, deliver, read_mailbox
-from zimbra_cluster import STORE2, ZimbraCluster
+from support.lab.reloading import distribute, exchange_heartbeats
+from support.zimbra.zimbra_clients import MailLoad, deliver, read_mailbox
+from support.zimbra.zimbra_cluster import STORE2, ZimbraCluster
 
 PATIENCE_S = 300
 # InnoDB writes its log once a second, and the kernel commits a file system's journal by itself.

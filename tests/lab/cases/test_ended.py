@@ -10,7 +10,7 @@ from typing import List
 
 import pytest
 
-from cluster import Cluster
+from support.lab.cluster import Cluster
 
 
 class Terminal:

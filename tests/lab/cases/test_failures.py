@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from cluster import BUILD, until
+from support.lab.cluster import BUILD, until
 
 
 def shadow(lab, node, program, script):

@@ -4,8 +4,8 @@
 import os
 import re
 
-from cluster import until, write
-from reloading import reloaded
+from support.lab.cluster import until, write
+from support.lab.reloading import reloaded
 
 # A silent BMC holds its agent for longer than any test waits.
 LAB = {"mode": "fencing", "token": 1000, "pdus": True, "silent_s": 0, "agent_timeout": 600}

@@ -7,9 +7,10 @@ import os
 import signal
 import time
 
-from cluster import NAMES, read, until, write
-from reloading import exchange_heartbeats
 from test_history import restart_daemon
+
+from support.lab.cluster import NAMES, read, until, write
+from support.lab.reloading import exchange_heartbeats
 
 LAB = {"mode": "fencing"}
 ANSWER_S = 20  # after which the handler gives up

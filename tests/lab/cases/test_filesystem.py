@@ -5,10 +5,9 @@ import time
 
 import pytest
 
-import advice
-from netfs_util import Disk, Namespace, command
-from place import _ext4, _place, _xfs  # noqa: F401
-
+from support.drivers.netfs_util import Disk, Namespace, command
+from support.drivers.place import _ext4, _place, _xfs  # noqa: F401
+from support.manual import advice
 
 # ---- coming and going ---------------------------------------------------------------------------
 

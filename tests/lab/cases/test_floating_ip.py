@@ -9,9 +9,9 @@ import textwrap
 
 import pytest
 
-import manual
-import shipped
-from cluster import HERE, Cluster, read, until, write
+from support.lab import shipped
+from support.lab.cluster import PROGRAMS, Cluster, read, until, write
+from support.manual import manual
 
 LAB = {**shipped.RECOMMENDED, "board_s": 0.2}
 RECIPE = manual.section("networks", "requirements.md").partition("### A provider's floating IP")[2]
@@ -34,7 +34,7 @@ class Hosted(Cluster):
     def _build_network(self) -> None:
         super()._build_network()
         self.api = self._start_outside("api", self.client_command(
-            os.path.join(HERE, "provider_api"), API, str(PORT), HEADER))
+            os.path.join(PROGRAMS, "provider_api"), API, str(PORT), HEADER))
         until("the API listens", lambda: f":{PORT:04X} " in read(f"/proc/{self.holder('client')}/net/tcp"))
 
     def greets(self) -> bool:

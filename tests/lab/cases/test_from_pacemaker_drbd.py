@@ -10,8 +10,8 @@ import subprocess
 
 import pytest
 
-from cluster import BUILD, PACKAGES, require_programs, write
-from netfs_util import Namespace
+from support.drivers.netfs_util import Namespace
+from support.lab.cluster import BUILD, PACKAGES, require_programs, write
 
 PAGE = pathlib.Path(__file__).parents[3] / "docs" / "from-pacemaker.md"
 UTILS = f"{PACKAGES}/drbd-utils"

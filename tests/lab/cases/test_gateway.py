@@ -4,8 +4,8 @@
 import json
 import time
 
-from cluster import Cluster
-from witness import Witness
+from support.lab.cluster import Cluster
+from support.lab.witness import Witness
 
 LAB = {"mode": "fencing", "token": 1000, "gateway": True}
 CARRIER_GRACE_S = 10

@@ -3,8 +3,9 @@
 
 import re
 
-from cluster import Cluster, require_programs, until
 from test_configuration import file  # noqa: F401
+
+from support.lab.cluster import Cluster, require_programs, until
 
 WEB = """{ type = "ocf"; name = "web"; agent = "ocf:heartbeat:anything";
       start_timeout = 60; stop_timeout = 15;

@@ -8,9 +8,9 @@ import signal
 
 import pytest
 
-from cluster import BUILD, read
-from netfs_util import RESOURCE_PROGRAM
-from pressure import squeezable_copy
+from support.drivers.netfs_util import RESOURCE_PROGRAM
+from support.drivers.pressure import squeezable_copy
+from support.lab.cluster import BUILD, read
 
 LAB = {"mode": "fencing"}
 CALL_PROGRAM = os.path.join(BUILD, "bin", "zcsmgr-call")

@@ -8,7 +8,7 @@ import time
 import pytest
 from pytest import approx
 
-from cluster import NAMES
+from support.lab.cluster import NAMES
 
 LAB = {"mode": "fencing"}
 TOLERANCE_S = 2  # a heartbeat's interval, and the test's own commands

@@ -7,13 +7,13 @@ import os
 import shutil
 
 import pytest
-
-from cluster import BASE, BUILD, SOURCE, run
-from stage import audited
-from systemd_cluster import MAIL, UNITS, SystemdCluster, is_debian_12
 from test_month import assert_undisturbed, gather, invocations
 from test_upgrade import RELEASED, VERSIONS, unpack_release
-from users import Users
+
+from support.lab.cluster import BASE, BUILD, SOURCE, run
+from support.lab.stage import audited
+from support.lab.systemd_cluster import MAIL, UNITS, SystemdCluster, is_debian_12
+from support.lab.users import Users
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 

@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from reloading import reload_with
-from stage import reset
+from support.lab.reloading import reload_with
+from support.lab.stage import reset
 
 GRACE_S = 20
 LAB = {"mode": "fencing", "carrier_grace": GRACE_S}

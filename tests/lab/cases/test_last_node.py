@@ -2,8 +2,8 @@
 """While only one node can serve, no command ends the service unless the operator insists."""
 import json
 
-from cluster import NAMES
-from reloading import distribute, reloaded
+from support.lab.cluster import NAMES
+from support.lab.reloading import distribute, reloaded
 
 LAB = {"mode": "fencing"}
 

@@ -7,7 +7,7 @@ import re
 import signal
 import time
 
-from cluster import until
+from support.lab.cluster import until
 
 LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 8, "drbd": "9.2.16"}
 

@@ -3,8 +3,8 @@
 
 import pytest
 
-from cluster import Cluster, LabError
-from stage import reset
+from support.lab.cluster import Cluster, LabError
+from support.lab.stage import reset
 
 IP = "172.17.18.190/24"
 

@@ -4,11 +4,11 @@ host reports the guest as off, and its `off` succeeds."""
 
 import pytest
 
-import shipped
-from cluster import until
-from guests import HOSTS
-from libvirt_hosts import LibvirtHosts
-from reloading import exchange_heartbeats, reloaded
+from support.hypervisors.guests import HOSTS
+from support.hypervisors.libvirt_hosts import LibvirtHosts
+from support.lab import shipped
+from support.lab.cluster import until
+from support.lab.reloading import exchange_heartbeats, reloaded
 
 LAB = shipped.PAIR
 

@@ -11,10 +11,10 @@ from collections.abc import Iterator
 
 import pytest
 
-import shipped
-from cluster import NAMES, Cluster, until, write
-from log_faults import full_var_log, reported_log, stalled_logger
-from witness import Witness
+from support.lab import shipped
+from support.lab.cluster import NAMES, Cluster, until, write
+from support.lab.log_faults import full_var_log, reported_log, stalled_logger
+from support.lab.witness import Witness
 
 LAB = {**shipped.RECOMMENDED, "board_s": 0.2}
 BOOT = """#!/bin/bash -e

@@ -3,7 +3,7 @@
 
 import subprocess
 
-import loops
+from support.lab import loops
 
 
 def test_no_lab_takes_the_loop_devices_of_another():

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from netfs_util import command, until
+from support.drivers.netfs_util import command, until
 
 HELPER = pathlib.Path(__file__).parents[3] / "zcsmgr" / "helpers" / "lost_mail" / "main.py"
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"

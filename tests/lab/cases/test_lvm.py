@@ -14,8 +14,8 @@ from typing import Dict, Iterator, List, Tuple
 
 import pytest
 
-from cluster import PACKAGES, require_programs
-from netfs_util import RESOURCE_PROGRAM, Namespace, command
+from support.drivers.netfs_util import RESOURCE_PROGRAM, Namespace, command
+from support.lab.cluster import PACKAGES, require_programs
 
 TOOL = """#!/bin/sh
 name=${{0##*/}}

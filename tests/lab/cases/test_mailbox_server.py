@@ -7,9 +7,9 @@ import subprocess
 
 import pytest
 
-import zimbra_clients as clients
-from multi_cluster import SERVER_CACHE_S, multi_cluster
-from snapshot_cluster import READ
+from support.zimbra import zimbra_clients as clients
+from support.zimbra.multi_cluster import SERVER_CACHE_S, multi_cluster
+from support.zimbra.snapshot_cluster import READ
 
 MTA_SUDOERS = "/etc/sudoers.d/02_zimbra-mta"
 

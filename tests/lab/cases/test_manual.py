@@ -5,15 +5,15 @@ import re
 import subprocess
 
 import pytest
-
-import shipped
-from by_hand import ssh_to
-from cluster import SOURCE, Cluster, read, write
-from reader import Installed, printed
-from reloading import distribute, exchange_heartbeats, reloaded
-from stage import reset
 from test_split_brain import part
-from watched import VIP
+
+from support.lab import shipped
+from support.lab.by_hand import ssh_to
+from support.lab.cluster import SOURCE, Cluster, read, write
+from support.lab.reloading import distribute, exchange_heartbeats, reloaded
+from support.lab.stage import reset
+from support.lab.watched import VIP
+from support.manual.reader import Installed, printed
 
 LAB = {"mode": "fencing", "token": shipped.TOKEN_MS, "board_s": 0.2, "continue_alone_after": 60}
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"

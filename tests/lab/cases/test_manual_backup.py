@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from cluster import PACKAGES, VIP, read, write
-from reader import Installed, printed
-from snapshot_cluster import ACTIVE, PATIENCE_S, STANDBY, SnapshotCluster, snapshot_cluster
+from support.lab.cluster import PACKAGES, VIP, read, write
+from support.manual.reader import Installed, printed
+from support.zimbra.snapshot_cluster import ACTIVE, PATIENCE_S, STANDBY, SnapshotCluster, snapshot_cluster
 
 RESTIC = "export RESTIC_REPOSITORY=/srv/restic RESTIC_PASSWORD=secret\n"
 MAKE_PATCH = r"""set -e; mkdir -p patch fix/DEBIAN fix/opt/zimbra; touch fix/opt/zimbra/patched

@@ -3,8 +3,8 @@
 
 import pytest
 
-from reader import printed
-from stock_server import StockHosts
+from support.manual.reader import printed
+from support.setup.stock_server import StockHosts
 
 
 @pytest.fixture

@@ -3,11 +3,11 @@
 tests run in this order."""
 
 import pytest
-
-from package_cluster import PackageCluster
-from reader import Installed
-from release import Package
 from test_patches import assert_patched, database
+
+from support.manual.reader import Installed
+from support.zimbra.package_cluster import PackageCluster
+from support.zimbra.release import Package
 
 
 class Pair(Installed, PackageCluster):

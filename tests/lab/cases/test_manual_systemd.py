@@ -8,11 +8,11 @@ import re
 import subprocess
 
 import pytest
-
-from cluster import BASE, BUILD, HERE, SOURCE, Cluster, run, write
-from reader import Reader, printed
-from systemd_cluster import CONFIG, INSTALL_S, MAIL, SystemdCluster, example_file, is_debian_12
 from test_installed import CURRENT, REMOVE_THE_LABS
+
+from support.lab.cluster import BASE, BUILD, PROGRAMS, SOURCE, Cluster, run, write
+from support.lab.systemd_cluster import CONFIG, INSTALL_S, MAIL, SystemdCluster, example_file, is_debian_12
+from support.manual.reader import Reader, printed
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
@@ -62,7 +62,7 @@ class Servers(Reader, SystemdCluster):
         run(["sh", "-ec", "mkdir -p archives/partial lists/partial; apt-get -c apt.conf update; apt-get "
              f"-c apt.conf -o Debug::NoLocking=1 --download-only --reinstall install postfix {TOOLS}"],
             cwd=layer, timeout=INSTALL_S)
-        run([f"{HERE}/systemd_layer", layer, BUILD, f"""
+        run([f"{PROGRAMS}/systemd_layer", layer, BUILD, f"""
             cp {layer}/apt.conf /etc/apt/apt.conf; rm -rf /etc/dpkg/dpkg.cfg.d/docker /root/.ssh
             mkdir -p /run/lock
             printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod 755 /usr/sbin/policy-rc.d

@@ -6,9 +6,9 @@ import contextlib
 import fcntl
 
 import pytest
-
-from alarms import Watch
 from test_reach import switch
+
+from support.lab.alarms import Watch
 
 LAB = {"mode": "fencing"}
 

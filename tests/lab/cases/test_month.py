@@ -7,13 +7,13 @@ import signal
 from collections.abc import Iterator
 
 import pytest
-
-from stage import audited
-from systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQL, UNITS, SystemdCluster,
-                             is_debian_12)
 from test_advice import await_advice, follow, follow_finding, lines
-from users import Users
-from watched import NAMES
+
+from support.lab.stage import audited
+from support.lab.systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQL, UNITS,
+                                         SystemdCluster, is_debian_12)
+from support.lab.users import Users
+from support.lab.watched import NAMES
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 

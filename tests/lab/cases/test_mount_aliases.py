@@ -7,10 +7,10 @@ import subprocess
 import sys
 
 import pytest
-
-import netfs_util
-from netfs_util import command
 from test_mounts import NAS, _nas, _stack  # noqa: F401
+
+from support.drivers import netfs_util
+from support.drivers.netfs_util import command
 
 
 @pytest.fixture(name="share", params=["bind-private", "bind-shared", "nfs-private", "nfs-shared"])
@@ -35,8 +35,8 @@ def start(stack):
 def hold_in_namespace(stack, propagation, way, path, before="true"):
     """With "slave" as a unit with PrivateTmp= does it, with "private" as a container does."""
     process = stack.host.start("unshare", "--mount", "--propagation", propagation, "sh", "-ec",
-                               f'{before}; exec "$@"', "-", sys.executable, netfs_util.__file__, "hold", way,
-                               path, stdout=subprocess.PIPE, text=True)
+                               f'{before}; exec "$@"', "-", sys.executable, netfs_util.IN_NAMESPACE,
+                               "hold", way, path, stdout=subprocess.PIPE, text=True)
     assert process.stdout.readline() == "ready\n"
     return process
 

@@ -2,8 +2,8 @@
 """Which mounts `check` reports as a risk to synced writes, on real file systems on loop devices."""
 import pytest
 
-from netfs_util import command, write_cache
-from place import _ext4, _place  # noqa: F401
+from support.drivers.netfs_util import command, write_cache
+from support.drivers.place import _ext4, _place  # noqa: F401
 
 
 def risks(driver):

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Iterator, List, Tuple
 
 import pytest
-
-import fuse_server
-from cgroups import cgroup_root, pids_in, write_now
-from netfs_util import until, results
 from test_mounts import Stack
+
+from support.drivers.netfs_util import results, until
+from support.lab.cgroups import cgroup_root, pids_in, write_now
+from support.paths import PROGRAMS
 
 SOURCE = "backup@nas:/srv"
 
@@ -66,7 +66,7 @@ def _node(tmp_path: Path) -> Iterator[Node]:
 
 
 def with_fuse(node: Node, options: str = "reconnect") -> None:
-    node.install(f'exec {sys.executable} {fuse_server.__file__} {node.folder} "$@"')
+    node.install(f'exec {sys.executable} {PROGRAMS}/fuse_server.py {node.folder} "$@"')
     node.add("backup", SOURCE, node.directory, "fuse.test", options)
     conf = node.files / "conf"
     conf.write_text(conf.read_text().replace("monitor_timeout = 2", "monitor_timeout = 40"))
@@ -137,7 +137,7 @@ def test_a_helper_cannot_mount_after_its_start_has_failed(node: Node) -> None:
 
 
 def test_a_mount_whose_helper_failed_is_not_left_behind(node: Node) -> None:
-    node.install(f'{sys.executable} {fuse_server.__file__} {node.folder} "$@"; exit 1')
+    node.install(f'{sys.executable} {PROGRAMS}/fuse_server.py {node.folder} "$@"; exit 1')
     node.add("backup", SOURCE, node.directory, "fuse.test")
     assert node.operate("start")[0] == "failed"
     assert node.mounted(node.directory) == []

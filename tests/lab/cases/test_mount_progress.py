@@ -7,9 +7,9 @@ import time
 
 import pytest
 
-from netfs_util import until
-from place import Place
-from slow_disk import SlowDisk
+from support.drivers.netfs_util import until
+from support.drivers.place import Place
+from support.drivers.slow_disk import SlowDisk
 
 TIMEOUT_S = 3
 SCALED = ("--timeout", str(TIMEOUT_S), "--extend")

@@ -8,8 +8,8 @@ import time
 
 import pytest
 
-from netfs_util import command, until
-from place import _ext4, _place  # noqa: F401
+from support.drivers.netfs_util import command, until
+from support.drivers.place import _ext4, _place  # noqa: F401
 
 
 def ended(process, name="python3", user="root"):

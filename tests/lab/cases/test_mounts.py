@@ -11,10 +11,9 @@ import time
 
 import pytest
 
-import holding
-import netfs_util
-import advice
-from netfs_util import Disk, Namespace, Watch, command, driver_words, results, until
+from support.drivers import holding, netfs_util
+from support.drivers.netfs_util import Disk, Namespace, Watch, command, driver_words, results, until
+from support.manual import advice
 
 NAS = "nas:/backup"
 
@@ -78,7 +77,7 @@ class Stack:
         return self.host.run("findmnt", "-rno", "SOURCE", directory, check=False).split()
 
     def hold(self, way, path):
-        process = self.host.start(sys.executable, netfs_util.__file__, "hold", way, path,
+        process = self.host.start(sys.executable, netfs_util.IN_NAMESPACE, "hold", way, path,
                                   stdout=subprocess.PIPE, text=True)
         assert process.stdout.readline() == "ready\n"
         return process

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from cluster import NAMES, until
+from support.lab.cluster import NAMES, until
 
 
 def test_a_move_to_where_it_is_does_nothing(lab):

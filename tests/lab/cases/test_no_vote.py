@@ -3,8 +3,8 @@
 
 import signal
 
-from cluster import until
-from shipped import RECOMMENDED
+from support.lab.cluster import until
+from support.lab.shipped import RECOMMENDED
 
 LAB = {**RECOMMENDED, "rtc": True}
 

@@ -4,7 +4,7 @@
 import re
 import signal
 
-from shipped import RECOMMENDED
+from support.lab.shipped import RECOMMENDED
 
 LAB = {**RECOMMENDED, "rtc": True}
 ZCSMGR_CONF, COROSYNC_CONF = "/etc/zcsmgr/zcsmgr.conf", "/etc/corosync/corosync.conf"

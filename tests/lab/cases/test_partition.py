@@ -3,7 +3,7 @@
 
 import pytest
 
-from alarms import Watch
+from support.lab.alarms import Watch
 
 
 @pytest.mark.parametrize("cable", ["cut", "unplug"])

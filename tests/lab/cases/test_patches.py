@@ -5,13 +5,13 @@ import re
 
 import pytest
 
-import manual
-from cluster import run, write
-from manual import steps
-from package_cluster import UPDATE, PackageCluster
-from release import Package
-from stage import counted
-from watched import NAMES
+from support.lab.cluster import run, write
+from support.lab.stage import counted
+from support.lab.watched import NAMES
+from support.manual import manual
+from support.manual.manual import steps
+from support.zimbra.package_cluster import UPDATE, PackageCluster
+from support.zimbra.release import Package
 
 PATCH, UPGRADE, MONTH = "patches", "upgrading-zimbra", "a-month-in-one-move"
 PACKAGES = "Zimbra's packages"

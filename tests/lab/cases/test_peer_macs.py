@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A switch answers for the VIP from its cache, with the MAC address of the former active node."""
 
-import obstacles
-from watched import VIP
+from support.lab import obstacles
+from support.lab.watched import VIP
 
 
 def test_the_service_moves_there_and_back(lab):

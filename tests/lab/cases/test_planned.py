@@ -7,8 +7,8 @@ import json
 
 import pytest
 
-import obstacles
-from watched import NAMES, VIP
+from support.lab import obstacles
+from support.lab.watched import NAMES, VIP
 
 LAB = {"mode": "fencing"}
 MOVE, STANDBY, RESTART = ("move", "zimbra", "braavos"), ("standby", "astapor"), ("restart", "zimbra")

@@ -8,9 +8,9 @@ import re
 import time
 
 import pytest
-
-from stage import audited
 from test_qdevice import wait_votes
+
+from support.lab.stage import audited
 
 CLUSTERS = {
     "manual": {"mode": "manual"},

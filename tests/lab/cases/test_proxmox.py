@@ -5,9 +5,9 @@ import os
 
 import pytest
 
-from cluster import until, write
-from proxmox_hosts import ProxmoxHosts
-from reloading import reloaded
+from support.hypervisors.proxmox_hosts import ProxmoxHosts
+from support.lab.cluster import until, write
+from support.lab.reloading import reloaded
 
 LAB = {"mode": "fencing", "token": 1000, "qdevice": {"algorithm": "ffsplit"}, "watchdog": 5}
 

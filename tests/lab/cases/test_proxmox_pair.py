@@ -4,9 +4,9 @@ allow a failover."""
 
 import pytest
 
-import shipped
-from proxmox_hosts import ProxmoxHosts
-from stage import counted, reset
+from support.hypervisors.proxmox_hosts import ProxmoxHosts
+from support.lab import shipped
+from support.lab.stage import counted, reset
 
 LAB = shipped.PAIR
 

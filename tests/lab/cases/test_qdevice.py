@@ -5,7 +5,7 @@ import json
 import signal
 import time
 
-from cluster import until
+from support.lab.cluster import until
 
 LAB = {"mode": "third-vote", "token": 1000, "lease": 12, "qdevice": {"algorithm": "ffsplit"}}
 NOTICED_S = 20  # 7 s, and time for a busy host

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A quorum device beside fence agents: the side with the vote switches the other off."""
 
-from cluster import until
+from support.lab.cluster import until
 
 LAB = {"mode": "fencing", "qdevice": {"algorithm": "ffsplit"}}
 

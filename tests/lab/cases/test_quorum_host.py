@@ -9,12 +9,11 @@ import time
 
 import pytest
 
-import advice
-import qnetd
-import shipped
-from by_hand import ssh_to_braavos, type_on
-from cluster import NAMES, PACKAGES, Cluster, until
-from reloading import exchange_heartbeats, reloaded
+from support.lab import qnetd, shipped
+from support.lab.by_hand import ssh_to_braavos, type_on
+from support.lab.cluster import NAMES, PACKAGES, Cluster, until
+from support.lab.reloading import exchange_heartbeats, reloaded
+from support.manual import advice
 
 LAB = {"mode": "fencing", "token": shipped.TOKEN_MS, "qdevice": shipped.QDEVICE, "watchdog": 5, "lease": 12}
 OLD, NEW = qnetd.ADDRESS, "10.77.3.10"

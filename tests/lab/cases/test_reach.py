@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """No client gets through to the service, though all cables are in order."""
 
-from cluster import Cluster, run
+from support.lab.cluster import Cluster, run
 
 
 def switch(lab: Cluster, *arguments: str) -> None:

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from cluster import Cluster, until, write
-from telling import CONF, Told, telling
+from support.lab.cluster import Cluster, until, write
+from support.lab.telling import CONF, Told, telling
 
 LAB = {"mode": "fencing"}
 

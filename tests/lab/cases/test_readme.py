@@ -4,9 +4,9 @@
 import pathlib
 import re
 
-import transcript
-from cluster import SOURCE
-from shipped import RECOMMENDED
+from support.lab.cluster import SOURCE
+from support.lab.shipped import RECOMMENDED
+from support.manual import transcript
 
 LAB = RECOMMENDED
 SHOWN = dict(transcript.commands(pathlib.Path(SOURCE, "README.md").read_text(encoding="utf-8")))

@@ -7,8 +7,8 @@ import time
 
 import pytest
 
-from multi_cluster import SERVER_CACHE_S, multi_cluster
-from watched import NAMES
+from support.lab.watched import NAMES
+from support.zimbra.multi_cluster import SERVER_CACHE_S, multi_cluster
 
 # The greetings hang when the cache has expired. A restart would follow after monitor_timeout and 4 checks.
 OUTAGE_S = SERVER_CACHE_S + 40 + 4 * 9 + 10

@@ -8,8 +8,8 @@ import sys
 
 import pytest
 
-from cluster import HERE, Cluster
-from stage import reset
+from support.lab.cluster import PROGRAMS, Cluster
+from support.lab.stage import reset
 
 IP = "172.17.18.190"
 
@@ -26,7 +26,7 @@ class Echoes:
 
     def __init__(self, lab: Cluster) -> None:
         self.process = subprocess.Popen(
-            lab.client_command(sys.executable, os.path.join(HERE, "echoes.py"), IP),
+            lab.client_command(sys.executable, os.path.join(PROGRAMS, "echoes.py"), IP),
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         assert self.process.stdout.readline() == "reached\n"
 

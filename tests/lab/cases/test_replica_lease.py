@@ -4,8 +4,8 @@
 import signal
 import time
 
-from cluster import until
-from shipped import RECOMMENDED
+from support.lab.cluster import until
+from support.lab.shipped import RECOMMENDED
 
 LAB = {**RECOMMENDED, "lease": 150, "rtc": True}
 STALL_S = 15  # A busy host adds some seconds.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A resource vanishes behind our back, and nobody looks."""
 
-from cluster import NAMES
+from support.lab.cluster import NAMES
 
 
 def unmount(lab):

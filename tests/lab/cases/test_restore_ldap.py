@@ -9,13 +9,13 @@ import shlex
 import subprocess
 
 import pytest
-
-import ldap_config
-from cluster import LAB, PACKAGES, SOURCE, read, require_programs, write
-from description import ZIMBRA_ID
-from netfs_util import until
-from setup_hosts import Machine
 from test_setup_adopt import path
+
+from support.drivers.netfs_util import until
+from support.lab.cluster import LAB, PACKAGES, SOURCE, read, require_programs, write
+from support.setup.setup_hosts import Machine
+from support.zimbra import ldap_config
+from support.zimbra.description import ZIMBRA_ID
 
 ADDRESSES = {"pair": "172.17.18.190", "other": "172.17.18.20"}
 EXPORT = "/opt/zimbra/data/tmp/ldap.bak"

@@ -9,9 +9,9 @@ import time
 
 import pytest
 
-from cluster import run
-from telling import telling
-from watched import NAMES, until
+from support.lab.cluster import run
+from support.lab.telling import telling
+from support.lab.watched import NAMES, until
 
 LAB = {"mode": "fencing"}
 DISKS = ("disk", "state.img")

@@ -10,12 +10,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from cluster import read
-from shipped import LEASE_S, WATCHDOG_S
-from stage import audited
-from systemd_cluster import UNITS, SystemdCluster, is_debian_12
-from users import Users
-from watched import NAMES, LabError
+from support.lab.cluster import read
+from support.lab.shipped import LEASE_S, WATCHDOG_S
+from support.lab.stage import audited
+from support.lab.systemd_cluster import UNITS, SystemdCluster, is_debian_12
+from support.lab.users import Users
+from support.lab.watched import NAMES, LabError
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 

@@ -5,10 +5,10 @@ import re
 from collections.abc import Iterator
 
 import pytest
-
-from alarms import VIEWER
-from cluster import Cluster, require_programs, until
 from test_configuration import file  # noqa: F401
+
+from support.lab.alarms import VIEWER
+from support.lab.cluster import Cluster, require_programs, until
 
 CONF = "/etc/zcsmgr/zcsmgr.conf"
 AGENT = "/usr/lib/ocf/resource.d/lab/talker"

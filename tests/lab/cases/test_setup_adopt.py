@@ -6,16 +6,16 @@ import pathlib
 import types
 
 import pytest
-
-import advice
-import manual
-import tiny_zimbra_install
-from cluster import BUILD, VIP, write
-from description import DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS, SERVER_NAME, ZIMBRA_ID
-from netfs_util import until
-from release import Publisher
-from setup_hosts import Hosts
 from test_setup_stock import by_check, python, register
+
+from support.drivers.netfs_util import until
+from support.lab.cluster import BUILD, VIP, write
+from support.manual import advice, manual
+from support.setup.setup_hosts import Hosts
+from support.zimbra import tiny_zimbra_install
+from support.zimbra.description import (DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS,
+                                        SERVER_NAME, ZIMBRA_ID)
+from support.zimbra.release import Publisher
 
 SERVER = f"""
     ip address add {VIP}/24 dev eth0; echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start

@@ -10,7 +10,7 @@ from typing import Iterator
 
 import pytest
 
-from setup_server import HOME, MAILDROP, STAGING, Server
+from support.setup.setup_server import HOME, MAILDROP, STAGING, Server
 
 OLD = f"{HOME}.before-zcsmgr"
 RECORD = "/var/lib/zcsmgr/setup.json"

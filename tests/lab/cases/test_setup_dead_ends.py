@@ -8,8 +8,8 @@ import re
 import pexpect
 import pytest
 
-from cluster import BUILD, PACKAGES, require_programs, write
-from setup_hosts import PASSWORD, ZCSMGR, Hosts
+from support.lab.cluster import BUILD, PACKAGES, require_programs, write
+from support.setup.setup_hosts import PASSWORD, ZCSMGR, Hosts
 
 RECORD = "/var/lib/zcsmgr/setup.json"
 

@@ -7,13 +7,12 @@ import sys
 
 import pexpect
 import pytest
-
-from cluster import HERE, PACKAGES, SOURCE, require_programs, write
-from setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
 from test_lvm import lvm_command
 
-sys.path.append(f"{SOURCE}/zcsmgr/admin")
-from verbs.setup.adopt import adopt  # noqa: E402
+from support.lab.cluster import PACKAGES, PROGRAMS, require_programs, write
+from support.setup.setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
+
+from verbs.setup.adopt import adopt
 
 EVERY_WAIVER = " ".join(f"--waive {check}" for check in
                         ("address-in-use", "boot-address", "clock", "mtu", "system", "zimbra-packages"))
@@ -230,8 +229,8 @@ def test_the_plan_holds_the_packages_of_both_nodes_after_the_installers(hosts):
 
 def test_undo_releases_only_the_holds_that_setup_has_set(hosts):
     def apply(step):
-        return hosts.here.shell(f"PATH={hosts.environment['PATH']} {sys.executable} {HERE}/setup_steps.py "
-                                f"none {step} >&2; apt-mark showhold").split()
+        return hosts.here.shell(f"PATH={hosts.environment['PATH']} {sys.executable} "
+                                f"{PROGRAMS}/setup_steps.py none {step} >&2; apt-mark showhold").split()
 
     write(hosts.folder / "status", "".join(
         f"Package: {name}\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nMaintainer: none\n"

@@ -7,13 +7,13 @@ import subprocess
 import sys
 
 import pytest
-
-import advice
-from netfs_util import until
-from release import Publisher
-from setup_hosts import Hosts
 from test_setup_adopt import OPEN_PAIR, path, prepare_for_installer
 from test_setup_stock import PRELUDE, python
+
+from support.drivers.netfs_util import until
+from support.manual import advice
+from support.setup.setup_hosts import Hosts
+from support.zimbra.release import Publisher
 
 HISTORY = "/opt/zimbra/.install_history"
 SYSTEMCTL = """case $1 in

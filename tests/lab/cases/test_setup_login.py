@@ -8,10 +8,10 @@ import sys
 import pexpect
 import pytest
 
-import advice
-from cluster import SOURCE
-from setup_hosts import ZCSMGR
-from stock_server import SUDO_PASSWORD, StockHosts
+from support.lab.cluster import SOURCE
+from support.manual import advice
+from support.setup.setup_hosts import ZCSMGR
+from support.setup.stock_server import SUDO_PASSWORD, StockHosts
 
 CLOUD_KEY = ("""no-port-forwarding,command=\\"echo 'Please login as the user admin rather than root.';"""
              """exit 142\\" """)

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from setup_hosts import Hosts
+from support.setup.setup_hosts import Hosts
 
 
 @pytest.fixture

@@ -6,14 +6,14 @@ import sys
 import types
 
 import pytest
-
-import tiny_zimbra_install
-from cluster import VIP, write
-from description import SERVER_NAME
-from netfs_util import until
-from setup_hosts import Hosts, Machine
 from test_setup_adopt import SERVER, path
 from test_setup_stock import by_check, python
+
+from support.drivers.netfs_util import until
+from support.lab.cluster import VIP, write
+from support.setup.setup_hosts import Hosts, Machine
+from support.zimbra import tiny_zimbra_install
+from support.zimbra.description import SERVER_NAME
 
 LDAP, LDAP_IP = "ldap.got.com", "172.17.18.20"
 LISTEN = """import socket, sys

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from setup_hosts import ZCSMGR, Hosts
+from support.setup.setup_hosts import ZCSMGR, Hosts
 
 METADATA = """! grep -qx action=metadata || echo '<actions><action name="on" automatic="1"/></actions>'"""
 WRONG_PASSWORD = """cat >/dev/null; cat >&2 <<END

@@ -7,10 +7,10 @@ import re
 
 import pytest
 
-import wan
-from cluster import PACKAGES, run
-from netfs_util import until
-from setup_hosts import ZCSMGR, Hosts
+from support.drivers.netfs_util import until
+from support.lab import wan
+from support.lab.cluster import PACKAGES, run
+from support.setup.setup_hosts import ZCSMGR, Hosts
 
 
 @pytest.fixture

@@ -8,11 +8,11 @@ import sys
 
 import pytest
 
-import advice
-from cluster import SOURCE, write
-from netfs_util import until
-from setup_hosts import TOOLS, Hosts
-from stock_server import StockHosts
+from support.drivers.netfs_util import until
+from support.lab.cluster import SOURCE, write
+from support.manual import advice
+from support.setup.setup_hosts import TOOLS, Hosts
+from support.setup.stock_server import StockHosts
 
 PRELUDE = f"""
 import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/admin")

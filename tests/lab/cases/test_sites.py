@@ -8,10 +8,10 @@ import re
 
 import pytest
 
-import wan
-from cluster import run
-from sites_cluster import KEY, TTL_S, SitesCluster, hosts
-from wan import VIPS
+from support.lab import wan
+from support.lab.cluster import run
+from support.lab.sites_cluster import KEY, TTL_S, SitesCluster, hosts
+from support.lab.wan import VIPS
 
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
 NO_DNS = f"to {wan.DNS}"  # for the nodes; the client is at the DNS server's site

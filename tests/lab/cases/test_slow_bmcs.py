@@ -8,8 +8,8 @@ import time
 
 import pytest
 
-from cluster import NAMES, VIP_PINNED, read, until, write
-from reloading import exchange_heartbeats, reloaded
+from support.lab.cluster import NAMES, VIP_PINNED, read, until, write
+from support.lab.reloading import exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing", "token": 1000}  # the shorter, the sooner the second node gives its order
 

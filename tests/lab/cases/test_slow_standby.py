@@ -4,9 +4,9 @@ local reads, so the file system's monitor times out, as a check that writes woul
 
 import time
 
-from cluster import Cluster
-from slow_standby import names_standby, slow_link
-from witness import Witness
+from support.lab.cluster import Cluster
+from support.lab.slow_standby import names_standby, slow_link
+from support.lab.witness import Witness
 
 # The stand-in has one socket, so its pings queue behind the data. DRBD's do not.
 LAB = {"drbd_times": {"ping-int": 20, "ping-timeout": 100, "timeout": 150, "connect-int": 20}}

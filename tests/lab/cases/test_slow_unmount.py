@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A move whose unmount outlasts the default stop_timeout resets no node."""
 
-from cluster import Cluster
-from slow_unmount import DRBD_TIMES, note, slow_move
-from witness import Witness
+from support.lab.cluster import Cluster
+from support.lab.slow_unmount import DRBD_TIMES, note, slow_move
+from support.lab.witness import Witness
 
 LAB = {"mode": "fencing", "drbd_times": DRBD_TIMES}
 STOP_TIMEOUT_S = 60

@@ -10,8 +10,9 @@ import subprocess
 
 import pytest
 
-from snapshot_cluster import ACTIVE, PATIENCE_S, PUBLISHED_S, READ, RECORDS, STANDBY, snapshot_cluster
-from zimbra_clients import MailLoad, deliver, read_mailbox
+from support.zimbra.snapshot_cluster import (ACTIVE, PATIENCE_S, PUBLISHED_S, READ, RECORDS, STANDBY,
+                                             snapshot_cluster)
+from support.zimbra.zimbra_clients import MailLoad, deliver, read_mailbox
 
 LOGIN = ("--mailbox", "bob@got.com", "--password-file", "/etc/password")
 WRITTEN = ("/etc", "/var/log", "/usr/local", "/opt/zimbra", "/tmp")

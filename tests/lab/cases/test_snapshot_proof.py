@@ -10,9 +10,10 @@ import time
 
 import pytest
 
-from cluster import SOURCE, run
-from snapshot_cluster import ACTIVE, PATIENCE_S, READ, STANDBY, SnapshotCluster, snapshot_cluster
-from zimbra_clients import deliver
+from support.lab.cluster import SOURCE, run
+from support.zimbra.snapshot_cluster import (ACTIVE, PATIENCE_S, READ, STANDBY, SnapshotCluster,
+                                             snapshot_cluster)
+from support.zimbra.zimbra_clients import deliver
 
 HSM = "/opt/zimbra/store2"
 SCRIPT = ("--", "/etc/zcsmgr/backup")

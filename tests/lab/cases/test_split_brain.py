@@ -5,12 +5,12 @@ import json
 
 import pytest
 
-from alarms import Watch
-from cluster import BUILD
-from netfs_util import command
-from stage import audited, counted, reset
-from telling import telling
-from watched import NAMES, until
+from support.drivers.netfs_util import command
+from support.lab.alarms import Watch
+from support.lab.cluster import BUILD
+from support.lab.stage import audited, counted, reset
+from support.lab.telling import telling
+from support.lab.watched import NAMES, until
 
 LAB = {"mode": "manual"}
 LOST = 12  # mails that only braavos has

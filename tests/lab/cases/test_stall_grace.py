@@ -4,10 +4,10 @@
 import os
 import time
 
-from cgroups import read
-from cluster import BUILD, until
-from pressure import squeezable_copy
-from shipped import RECOMMENDED
+from support.drivers.pressure import squeezable_copy
+from support.lab.cgroups import read
+from support.lab.cluster import BUILD, until
+from support.lab.shipped import RECOMMENDED
 
 LAB = RECOMMENDED
 STALL_S = 20  # A busy host adds some seconds.

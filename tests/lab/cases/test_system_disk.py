@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The file system that holds the state of zcsmgr and Corosync fails on the active node."""
 
-from cluster import Cluster
-from witness import Witness
+from support.lab.cluster import Cluster
+from support.lab.witness import Witness
 
 
 def test_the_service_leaves_a_read_only_system_disk(lab: Cluster, mail: Witness) -> None:

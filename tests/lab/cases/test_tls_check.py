@@ -8,7 +8,7 @@ import ssl
 
 import pytest
 
-from cluster import SOURCE, read, run
+from support.lab.cluster import SOURCE, read, run
 
 
 def client_hello():

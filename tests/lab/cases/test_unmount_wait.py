@@ -4,8 +4,8 @@ timeout."""
 
 import signal
 
-from cluster import Cluster
-from slow_unmount import DRBD_TIMES, PROGRESSING, note, slow_move
+from support.lab.cluster import Cluster
+from support.lab.slow_unmount import DRBD_TIMES, PROGRESSING, note, slow_move
 
 LEASE_S, WATCHDOG_S = 8, 3
 LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": LEASE_S, "watchdog": WATCHDOG_S,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The lower part of the stack, while the mail suite is installed or upgraded by other hands."""
 
-from watched import NAMES
+from support.lab.watched import NAMES
 
 SUITE = "/opt/zimbra/bin/zmcontrol"
 

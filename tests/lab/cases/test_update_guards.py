@@ -6,13 +6,13 @@ import re
 import shlex
 
 import pytest
-
-from cluster import SOURCE
-from description import FACTS
-from package_cluster import UPDATE
-from release import Package
 from test_update_orders import installed, kind  # noqa: F401
-from watched import NAMES
+
+from support.lab.cluster import SOURCE
+from support.lab.watched import NAMES
+from support.zimbra.description import FACTS
+from support.zimbra.package_cluster import UPDATE
+from support.zimbra.release import Package
 
 UPGRADE = f"{UPDATE} ."
 VERSIONS, FILES = "/opt/zimbra/.zcsmgr-packages", "/opt/zimbra/.zcsmgr-files"

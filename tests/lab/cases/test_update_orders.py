@@ -7,8 +7,8 @@ import os
 
 import pytest
 
-from package_cluster import UPDATE, PackageCluster, RpmCluster
-from watched import NAMES
+from support.lab.watched import NAMES
+from support.zimbra.package_cluster import UPDATE, PackageCluster, RpmCluster
 
 STANDBY = ("not_yet", "updated", "lost")
 # What happens to the active node, and to the service. Its last update follows in any case.

@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-import zimbra_clients as clients
-from multi_cluster import MultiCluster, multi_cluster
-from patchable import Patchable
+from support.zimbra import zimbra_clients as clients
+from support.zimbra.multi_cluster import MultiCluster, multi_cluster
+from support.zimbra.patchable import Patchable
 
 
 class Site(Patchable, MultiCluster):

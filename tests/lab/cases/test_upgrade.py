@@ -8,10 +8,10 @@ import re
 
 import pytest
 
-from cgroups import read
-from cluster import BUILD, SOURCE, run, until
-from faults import GATEWAY
-from reloading import distribute, exchange_heartbeats, reloaded
+from support.lab.cgroups import read
+from support.lab.cluster import BUILD, SOURCE, run, until
+from support.lab.faults import GATEWAY
+from support.lab.reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
 # Commits and their wire protocols. The source comes from the project's history. The last one may have the

@@ -5,11 +5,11 @@ flows. Clients notice nothing, and no replica is taken for one that was rolled b
 import re
 
 import pytest
-
-from cgroups import read
-from shipped import RECOMMENDED
 from test_upgrade import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
-from watched import until
+
+from support.lab.cgroups import read
+from support.lab.shipped import RECOMMENDED
+from support.lab.watched import until
 
 LAB = RECOMMENDED
 SOAK_S = 25  # long enough for each node to store and announce two stamps

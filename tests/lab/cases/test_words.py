@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from cluster import until
+from support.lab.cluster import until
 
 LAB = {"mode": "fencing"}
 FINE = "zimbra: OK on astapor"

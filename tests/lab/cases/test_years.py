@@ -11,14 +11,14 @@ import time
 
 import pytest
 
-import manual
-import qnetd
-from cluster import PACKAGES, VIP_FILES
-from description import FACTS
-from stage import audited, counted
-from systemd_cluster import CONFIG, example_file, is_debian_12
-from watched import NAMES, VIP
-from years_cluster import DEVICE_SECTION, YearsCluster, converse
+from support.lab import qnetd
+from support.lab.cluster import PACKAGES, VIP_FILES
+from support.lab.stage import audited, counted
+from support.lab.systemd_cluster import CONFIG, example_file, is_debian_12
+from support.lab.watched import NAMES, VIP
+from support.manual import manual
+from support.zimbra.description import FACTS
+from support.zimbra.years_cluster import DEVICE_SECTION, YearsCluster, converse
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, as all nodes with systemd do")
 

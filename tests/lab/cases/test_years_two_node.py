@@ -4,11 +4,11 @@
 import re
 
 import pytest
-
-import shipped
 import test_years
 from test_years import admin, lab, pytestmark  # noqa: F401
-from years_cluster import DEVICE_SECTION, YearsCluster
+
+from support.lab import shipped
+from support.zimbra.years_cluster import DEVICE_SECTION, YearsCluster
 
 
 class TwoNodeCluster(YearsCluster):

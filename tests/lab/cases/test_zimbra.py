@@ -11,9 +11,9 @@ import time
 
 import pytest
 
-import advice
-import cluster
-from netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words, until
+from support.drivers.netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words, until
+from support.lab import cluster
+from support.manual import advice
 
 SUITE_UID = 6997
 SILENT_CLIENTS = """

@@ -8,8 +8,8 @@ import subprocess
 
 import pytest
 
-from zimbra_clients import NO_ANSWER, MailLoad, imap_login, queued, smtp_auth, web
-from zimbra_cluster import EACH_ONCE, SETTINGS, ZimbraCluster
+from support.zimbra.zimbra_clients import NO_ANSWER, MailLoad, imap_login, queued, smtp_auth, web
+from support.zimbra.zimbra_cluster import EACH_ONCE, SETTINGS, ZimbraCluster
 
 # The driver gives a held script an eighth of the timeout.
 LAB = {"start": "parallel", "settings": f"{SETTINGS} start_timeout = 1200; stop_timeout = 1200;"}

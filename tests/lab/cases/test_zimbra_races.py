@@ -10,9 +10,9 @@ import subprocess
 
 import pytest
 
-from zimbra_clients import (NO_ANSWER, Imap, MailLoad, connect, deliver, imap_login, queued, read_mailbox,
-                            send_mail, smtp_auth, web)
-from zimbra_cluster import EACH_ONCE, ZimbraCluster
+from support.zimbra.zimbra_clients import (NO_ANSWER, Imap, MailLoad, connect, deliver, imap_login, queued,
+                                           read_mailbox, send_mail, smtp_auth, web)
+from support.zimbra.zimbra_cluster import EACH_ONCE, ZimbraCluster
 
 
 class Administrator:

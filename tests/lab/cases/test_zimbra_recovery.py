@@ -4,9 +4,9 @@
 import time
 
 import pytest
-
 from test_zimbra import Suite, _host  # noqa: F401
-from tiny_zimbra_install import arrange, install, start
+
+from support.zimbra.tiny_zimbra_install import arrange, install, start
 
 TIMEOUT_S = 6
 OPTIONS = f'checks = [ "lmtp", "mysql" ]; start_timeout = {TIMEOUT_S};'

@@ -4,10 +4,10 @@
 import os
 
 import pytest
-
-from netfs_util import until
 from test_zimbra import Suite, _host  # noqa: F401
-from tiny_zimbra_install import arrange, install, kill, start
+
+from support.drivers.netfs_util import until
+from support.zimbra.tiny_zimbra_install import arrange, install, kill, start
 
 
 @pytest.mark.parametrize("role, server, failing", [

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from cluster import Cluster
+from support.lab.cluster import Cluster
 
 LAB = {"mode": "fencing"}
 ZMCONTROL = "/opt/zimbra/bin/zmcontrol"

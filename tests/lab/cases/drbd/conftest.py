@@ -3,8 +3,8 @@ import tempfile
 
 import pytest
 
-import nodes
-from driver import Watch
+from support.drbd import nodes
+from support.drbd.driver import Watch
 
 
 @pytest.fixture

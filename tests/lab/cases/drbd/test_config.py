@@ -7,10 +7,10 @@ import signal
 from collections.abc import Callable
 
 import pytest
-
-from nodes import BUILD, LAB, Node, Pair, wait_for
-from driver import Driver, Watch
 from test_driver import HANDLER, dump_of, fake_tool, findings
+
+from support.drbd.driver import Driver, Watch
+from support.drbd.nodes import BUILD, LAB, Node, Pair, wait_for
 
 FENCED = f"disk {{ fencing resource-and-stonith; }} handlers {{ fence-peer {HANDLER}; }}"
 

@@ -4,9 +4,9 @@ import os
 import subprocess
 import sys
 
-import holding
-from netfs_util import command
-from driver import Driver
+from support.drbd.driver import Driver
+from support.drivers import holding
+from support.drivers.netfs_util import command
 
 
 def test_a_loop_device_on_it_is_named(pair):

@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
-from driver import Driver, discard
-from nodes import wait_for
+from support.drbd.driver import Driver, discard
+from support.drbd.nodes import wait_for
 
 pytestmark = pytest.mark.pair(minors=2)
 BOTH = ["r0", "r1"]

@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-import advice
-import nodes
-from driver import Driver
+from support.drbd import nodes
+from support.drbd.driver import Driver
+from support.manual import advice
 
 MOUNT = '}, { type = "filesystem"; device = "/dev/drbd0"; directory = "/mnt"; fstype = "ext4";'
 

@@ -10,10 +10,11 @@ import time
 
 import pytest
 
-import nodes
-from driver import Driver, discard
-from netfs_util import Disk, write_cache
-from nodes import wait_for
+from support.drbd import nodes
+from support.drbd.driver import Driver, discard
+from support.drbd.nodes import wait_for
+from support.drivers.netfs_util import Disk, write_cache
+from support.paths import SOURCE
 
 
 @pytest.fixture
@@ -100,7 +101,7 @@ def test_start_does_not_insist_without_up_to_date_data(pair, a):
 
 
 def test_only_a_loss_that_was_accepted_is_forced(pair):
-    resource = nodes.ROOT / "zcsmgr/lib/resource/drbd"
+    resource = SOURCE / "zcsmgr/lib/resource/drbd"
     text = "".join(source.read_text() for source in resource.glob("drbd*.[ch]"))
     text = re.sub(r"/\*.*?\*/", "", text, flags=re.S)  # comments may name the option
     assert sorted(re.findall(r'"([a-z-]+)", "--force"', text)) == [

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from driver import Driver
+from support.drbd.driver import Driver
 
 pytestmark = pytest.mark.parametrize("version", [
     pytest.param(version, marks=pytest.mark.pair(version=version)) for version in ("8.4.11", "9.2.16")])

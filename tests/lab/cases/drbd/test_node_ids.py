@@ -4,11 +4,11 @@
 import re
 
 import pytest
-
-from driver import Driver
-from nodes import Node, Pair
 from test_config import FENCED_9, configure
 from test_driver import findings
+
+from support.drbd.driver import Driver
+from support.drbd.nodes import Node, Pair
 
 pytestmark = pytest.mark.pair(version="9.2.16")
 

@@ -9,8 +9,8 @@ import time
 
 import pytest
 
-import nodes
-from nodes import wait_for
+from support.drbd import nodes
+from support.drbd.nodes import wait_for
 
 # Writes numbered blocks past all caches and prints the number of each that is on disk.
 WRITER = r"""

@@ -2,12 +2,13 @@
 """Where the stand-in plays DRBD 9, and that differs from 8.4."""
 
 import pytest
+from test_standin import (Events, Handler, handler,  # noqa: F401
+                          test_an_outdated_copy_is_promoted_by_force_and_parted,
+                          test_force_lets_a_copy_go_alone_whatever_the_handler_says,
+                          test_force_makes_no_second_primary)
 
-from nodes import Pair
-from driver import Driver
-from test_standin import (  # noqa: F401
-    Events, Handler, handler, test_an_outdated_copy_is_promoted_by_force_and_parted,
-    test_force_lets_a_copy_go_alone_whatever_the_handler_says, test_force_makes_no_second_primary)
+from support.drbd.driver import Driver
+from support.drbd.nodes import Pair
 
 pytestmark = pytest.mark.pair(version="9.2.16")
 

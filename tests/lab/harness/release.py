@@ -1,1 +1,0 @@
-../../zimbra/release.py
