@@ -10,9 +10,9 @@ import contextlib
 import pathlib
 
 import pytest
-from test_web import HOSTILE, Daemon, Web, spoil
 
 from support.cli import situations, web_clusters
+from support.cli.status_page import HOSTILE, Daemon, Web, daemon, spoil, web  # noqa: F401
 from support.paths import SOURCE
 
 from chromium import Browser

@@ -5,8 +5,8 @@ import pathlib
 import subprocess
 
 import pytest
-from test_crash_test_clients import network, tls  # noqa: F401
 
+from support.cli.crash_tests import network, tls  # noqa: F401
 from support.cli.mail_server import ADDRESS, MailServer
 
 from lifecycle import directory, questions

@@ -6,98 +6,12 @@ import re
 import signal
 
 import pytest
-from test_cli import DONE, FAILED, OK, REFUSED, TIMEOUT, USAGE, answer_with, record
 
 from support.cli import situations
+from support.cli.answers import DONE, FAILED, OK, REFUSED, TIMEOUT, USAGE, answer_with, record
 from support.cli.command import paper_corosync, run
-
-EXAMPLE = pathlib.Path(__file__).parents[2] / "conf" / "zcsmgr.conf"
-
-
-def before(**more):
-    """As seen from the node that does not have the service."""
-    status = situations.healthy() | {"node": "braavos"} | more
-    status["config"] = status["config"] | {"path": str(EXAMPLE)}
-    status["nodes"][0]["self"], status["nodes"][1]["self"] = False, True
-    del status["services"][0]["resources"][2]["address"]  # so that nothing is probed
-    return status
-
-
-def finding(level="ok", about="zimbra/zimbra", text="installed", node="astapor", **more):
-    return {"finding": level, "object": about, "text": text, "node": node} | more
-
-
-def checked(server, status, findings=None, earlier=None):
-    """The command reads the status, has the nodes compared, and reads the status again."""
-    server.answers(answer_with(earlier or status))
-    server.answers(OK | {"findings": [finding()] if findings is None else findings})
-    server.answers(answer_with(status))
-
-
-def verbs(server):
-    return [request["verb"] for request in server.requests]
-
-
-CHECKS = ["status", "compare", "status"]
-
-
-def lost():
-    status = before()
-    status["nodes"][0] |= {"member": False, "present": False, "heard": False}
-    status["services"][0]["nodes"][0] |= situations.answers("astapor is missing; start it")
-    status["services"][0] |= {
-        "phase": "stopped",
-        "why": [{"code": "WHY_CLEARANCE_DELAY", "level": "info",
-                 "text": "astapor will be fenced in 3 s"}]}
-    return status
-
-
-def taken_over():
-    status = lost()
-    status["services"][0] |= {"phase": "active", "holder": "braavos", "epoch": 8}
-    return status
-
-
-def back():
-    status = taken_over()
-    status["nodes"][0] |= {"member": True, "present": True, "heard": True}
-    status["services"][0]["nodes"][0] |= situations.answers()
-    return status
-
-
-def crash():
-    """The event log of braavos after a crash test, with an earlier failover."""
-    service = {"service": "zimbra"}
-    return [
-        record("ACQUIRED", "braavos has acquired zimbra, epoch 5", -900, **service),
-        record("ACTIVE", "zimbra is active on braavos", -890, **service),
-        record("OPERATOR_CRASH_TEST", "the operator requested a crash test of astapor", -5,
-               about="astapor"),
-        record("FENCING", "fencing astapor", -5, about="astapor"),
-        record("POWER_CUT", "astapor was powered off for the test", 0, about="astapor"),
-        record("DISK_DISCONNECTED", "zimbra: DRBD is disconnected", 3, **service),
-        record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor", number=7100),
-        record("FENCING", "fencing astapor", 12.1, about="astapor"),
-        record("FENCED", "astapor was fenced and is powered off", 14, about="astapor"),
-        record("ACQUIRED", "braavos has acquired zimbra, epoch 8", 14.01, **service,
-               about="braavos"),
-        record("STARTED", "zimbra: resource drbd started", 14.4, **service, resource="drbd"),
-        record("STARTED", "zimbra: resource address started", 14.41, **service, resource="address"),
-        record("STARTED", "zimbra: resource zimbra started", 45.4, **service, resource="zimbra"),
-        record("ACTIVE", "zimbra is active on braavos", 45.41, **service),
-    ]
-
-
-def looks(server, *statuses, records=()):
-    """What the command reads at each poll while it waits."""
-    for status in statuses:
-        server.answers(answer_with(status))
-        server.answers(OK | {"records": list(records)})
-
-
-def order(server, *options, **more):
-    return run("--socket", server.path, "crash-test", "--yes", *options, **more)
-
+from support.cli.crash_tests import (CHECKS, EXAMPLE, back, before, checked, crash, finding, looks, lost,
+                                     move, order, taken_over, verbs)
 
 NODES = """nodelist.node.0.name (str) = astapor
 nodelist.node.0.nodeid (u32) = 1
@@ -491,21 +405,6 @@ def test_an_interrupt_ends_only_the_waiting(server, terminal):
 
 
 # ---- a planned move ----------------------------------------------------------------------------
-
-def move(there, back_again=None):
-    service_name = {"service": "zimbra"}
-    records = []
-    for at, node_name in ((0, there), (100, back_again)):
-        if node_name:
-            records += [
-                record("OPERATOR_MOVE", f"zimbra: move requested to {node_name}", at,
-                       **service_name),
-                record("STOPPED_STEP", "zimbra: resource zimbra stopped", at + 8, **service_name,
-                       resource="zimbra"),
-                record("ACQUIRED", f"{node_name} has acquired zimbra", at + 8.2, **service_name,
-                       about=node_name),
-                record("ACTIVE", f"zimbra is active on {node_name}", at + 40, **service_name)]
-    return OK | {"records": records}
 
 
 def test_a_planned_move_goes_there_and_back(server):

@@ -3,24 +3,20 @@
 namespace of its own."""
 import collections
 import contextlib
-import ctypes
 import json
-import os
 import re
 import socket
-import ssl
 import subprocess
 import threading
 import time
 
 import pytest
-from test_cli import DONE, FAILED, OK, REFUSED, record
-from test_crash_test import CHECKS, back, before, checked, looks, order, taken_over, verbs
 
+from support.cli.answers import DONE, FAILED, OK, REFUSED, record
 from support.cli.command import DEADLINE_S
-from support.cli.machine import require
+from support.cli.crash_tests import (CHECKS, back, begin, configure, looks, network, order,  # noqa: F401
+                                     taken_over, tls, verbs, with_checks)
 
-CLONE_NEWNET = 0x40000000
 UP = {25: b"220-mail\r\n220 mail\r\n", 143: b"* OK\r\n", 7143: b"* OK\r\n",
       443: b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n"}
 NO_SMTP = {25: b"421 later\r\n"}
@@ -87,60 +83,11 @@ class Zimbra:
 
 
 @pytest.fixture
-def network():
-    require("bridges")
-    libc = ctypes.CDLL(None)
-    with open("/proc/thread-self/ns/net", "rb") as original:
-        assert libc.unshare(CLONE_NEWNET) == 0
-        try:
-            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-            yield f"/proc/{os.getpid()}/task/{threading.get_native_id()}/ns/net"
-        finally:
-            assert libc.setns(original.fileno(), CLONE_NEWNET) == 0
-
-
-@pytest.fixture
-def tls(tmp_path):
-    require("program:curl", "program:openssl")
-    subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail "
-                   "-keyout key -out certificate".split(), cwd=tmp_path, check=True, capture_output=True)
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(tmp_path / "certificate", tmp_path / "key")
-    return context
-
-
-@pytest.fixture
 def zimbra(network, tls):
     mock = Zimbra(tls)
     yield mock
     for port in list(mock.listeners):
         mock.close(port)
-
-
-def configure(tmp_path, resource):
-    """Returns the path of a zcsmgr.conf whose service has that resource."""
-    path = tmp_path / "zcsmgr.conf"
-    path.write_text(f"""
-        services = ({{ name = "zimbra"; nodes = ["astapor", "braavos"]; stack = (
-            {{ type = "drbd"; resource = "optzimbra"; }},
-            {{ type = "filesystem"; device = "/dev/drbd0"; directory = "{tmp_path}"; fstype = "ext4"; }},
-            {resource}); }});
-        fencing = ({{ node = "astapor"; agent = "fence_dummy"; }},
-                   {{ node = "braavos"; agent = "fence_dummy"; }});""")
-    return str(path)
-
-
-def with_checks(tmp_path, *checks):
-    return configure(tmp_path, f'{{ type = "zimbra"; directory = "{tmp_path}"; user = "root"; '
-                               f'checks = {json.dumps(checks)}; }}')
-
-
-def begin(server, config=None, **vip):
-    status = before()
-    status["config"]["path"] = config or status["config"]["path"]
-    status["services"][0]["resources"][2].update(address="127.0.0.1/8", **vip)
-    status["services"][0]["resources"][3]["start"] = "parallel"
-    checked(server, status)
 
 
 def crash(server, zimbra, *stages, config=None):

@@ -11,11 +11,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from test_cli import DONE, FAILED, OK, REFUSED, USAGE, answer_with
-from test_crash_test import CHECKS, back, before, crash, looks, move, order, taken_over, verbs
-from test_crash_test_clients import begin, network, tls, with_checks  # noqa: F401
 
+from support.cli.answers import DONE, FAILED, OK, REFUSED, USAGE, answer_with
 from support.cli.command import DEADLINE_S
+from support.cli.crash_tests import (CHECKS, back, before, begin, crash, looks, move, network,  # noqa: F401
+                                     order, taken_over, tls, verbs, with_checks)
 from support.cli.mail_server import ADDRESS, MailServer
 
 PROMPT = "Power off astapor? [y/N]"

@@ -3,7 +3,8 @@
 tests/lab/cases/test_drift.py has the real Corosync."""
 import pytest
 
-from test_setup_machines import Machine
+from support.setup.example_pairs import Machine
+
 from verbs import drift  # test_setup_machines has set the path
 
 VIP = "172.17.18.19"

@@ -17,18 +17,11 @@ import pytest
 
 from support.cli.cibs import assert_is_read, cib, primitive
 from support.cli.command import ZCSMGR, run
+from support.cli.conversions import DONE, FAILED, NO_DAEMON, REFUSED, TIMEOUT, UNIT, import_text
 
 CLUSTERS = sorted((pathlib.Path(__file__).parent / "pacemaker").glob("*.xml"))
 LEVELS = next(path for path in CLUSTERS if path.stem == "levels")
-DONE, REFUSED, FAILED, USAGE, NO_DAEMON, TIMEOUT = range(6)
 SECRET = "hidden"
-UNIT = primitive("wiki", "systemd:wiki")
-
-
-def import_text(tmp_path, text, *options):
-    path = tmp_path / "cib.xml"
-    path.write_bytes(text if isinstance(text, bytes) else text.encode())
-    return run("import", path, *options)
 
 
 # ---- clusters as people have them --------------------------------------------------------------

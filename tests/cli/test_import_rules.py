@@ -6,11 +6,10 @@ import shutil
 import subprocess
 
 import pytest
-from test_import import FAILED, REFUSED, UNIT, import_text
-from test_import_meaning import WIKI, convert, options  # noqa: F401
 
 from support.cli.cibs import cib, primitive
 from support.cli.command import BUILD
+from support.cli.conversions import FAILED, REFUSED, UNIT, WIKI, convert, import_text, options  # noqa: F401
 
 from verbs.importer import limits
 

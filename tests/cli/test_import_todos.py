@@ -2,10 +2,10 @@
 """The to-dos of `zcsmgr import`: each visible change has one, each cause has only one, and it names that
 cause."""
 import pytest
-from test_import_meaning import (ON_DISK, UNREACHABLE, WIKI, WITH_DISK, colocation, convert,  # noqa: F401
-                                 group, mount, op, order, ping, prefer, stack, topology, types, vip)
 
 from support.cli.cibs import NODES, disk, meta, pairs, primitive, tag, unit
+from support.cli.conversions import (ON_DISK, UNREACHABLE, WIKI, WITH_DISK, colocation, convert,  # noqa: F401
+                                     group, mount, op, order, ping, prefer, stack, topology, types, vip)
 
 MONITOR = op("monitor", interval=30)
 

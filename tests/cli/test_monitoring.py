@@ -7,11 +7,12 @@ import re
 import subprocess
 
 import pytest
-from test_web import SOURCE, daemon, spoil  # noqa: F401
 
 from support.cli import situations
 from support.cli.command import BUILD, DEADLINE_S, ENVIRONMENT, ZCSMGR, run
 from support.cli.machine import require
+from support.cli.status_page import daemon, spoil  # noqa: F401
+from support.paths import SOURCE
 
 MONITORING = SOURCE / "monitoring"
 PROMTOOL = SOURCE / "build-packages" / "prometheus" / "usr" / "bin" / "promtool"  # by tests/install

@@ -2,11 +2,10 @@
 """The first line of `zcsmgr why` and of the page's banner.
 tests/lab/cases/test_outlook.py has a real pair."""
 import pytest
-from test_status import show
-from test_web import Page, daemon, web  # noqa: F401
-from test_web_page import section
 
 from support.cli import situations
+from support.cli.answers import show
+from support.cli.status_page import Page, daemon, section, web  # noqa: F401
 
 
 def reason(code, level="warning", about="astapor", **more):

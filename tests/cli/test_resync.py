@@ -4,11 +4,11 @@ import json
 import subprocess
 
 import pytest
-from test_cli import OK, answer_with
-from test_crash_test import before, checked
 
 from support.cli import situations
+from support.cli.answers import OK, answer_with
 from support.cli.command import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from support.cli.crash_tests import before, checked
 from support.cli.machine import require
 
 DRBD_8 = """version: 8.4.11 (api:1/proto:86-101)

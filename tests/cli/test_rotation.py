@@ -8,9 +8,10 @@ import subprocess
 import time
 
 import pytest
-from test_entry_points import SOURCE, Project
 
 from support.cli.machine import require
+from support.cli.project import Project
+from support.paths import SOURCE
 
 GIT = "git -c user.name=test -c user.email=test@example.org"
 HANGS = "echo $$ >../pid.new; mv ../pid.new ../pid; exec sleep 200"

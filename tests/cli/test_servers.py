@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The servers of a starting resource in status, monitor, history and the progress of a command."""
 import pytest
-from test_cli import OK, answer_with, record
 
 from support.cli import situations
+from support.cli.answers import OK, answer_with, record
 from support.cli.command import run
 
 ZIMBRA = {"service": "zimbra", "resource": "zimbra"}

@@ -3,7 +3,6 @@
 import argparse
 import itertools
 import json
-import pathlib
 import re
 import time
 from unittest import mock
@@ -12,6 +11,8 @@ import pytest
 
 from support.cli.command import run
 from support.cli.machine import require
+from support.paths import SOURCE
+from support.setup.example_pairs import example, example_pair
 
 from base import console, tagged_lines
 from base.changes import Changes
@@ -22,31 +23,12 @@ from base.plan import Step
 from node import drbd, fencing, network
 from verbs.replace_node import edits
 from verbs.setup import command as setup, files
-from verbs.setup.spec import Node, Pair, Spec
+from verbs.setup.spec import Pair, Spec
 from zimbra import holds
-
-SOURCE = pathlib.Path(__file__).parents[2]
-
-
-def example_pair(**changes):
-    spec = Spec([Node(name, name) for name in ("astapor", "braavos")])
-    for number, node in enumerate(spec.nodes, 1):
-        vars(node).update(interface="eth0", address=f"172.17.18.19{number}", disk="/dev/vdb1",
-                          link_address=f"192.168.10.{number}",
-                          fence=f"fence_ipmilan,ip=192.168.20.{number},username=zcsmgr,password=-,lanplus=1")
-    vars(spec).update(name="zcs", vip="172.17.18.190", network="172.17.18.0/24", link="192.168.10.0/24",
-                      gateway="172.17.18.1", qdevice="q", qdevice_address="172.17.18.9",
-                      handler="/usr/sbin/zcsmgr")
-    vars(spec).update(changes)
-    return spec
 
 
 def tuning(mbit, kind="lan", timeout=15):
     return json.loads(run("internal-query", "drbd-tuning", str(mbit), kind, str(timeout)).stdout)
-
-
-def example(name):
-    return (SOURCE / "conf" / name).read_text()
 
 
 def words(text):

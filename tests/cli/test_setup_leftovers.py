@@ -4,11 +4,15 @@ import subprocess
 from unittest import mock
 
 import pytest
-from test_setup import Changes, Host, Pair, example_pair
 
+from support.setup.example_pairs import example_pair
+
+from base.changes import Changes
+from base.host import Host
 from base.outcome import Failure, Refusal
 from node import disks, filesystems, replica, systemd
 from verbs.setup import former_replicas, new_zimbra, steps
+from verbs.setup.spec import Pair
 from zimbra import zimbra
 
 

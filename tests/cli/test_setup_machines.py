@@ -1,51 +1,26 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What setup and replace-node do on machines that the lab lacks. Their files and answers are made up."""
-import fnmatch
 import json
 from unittest import mock
 
 import pytest
-from test_setup import SOURCE, Changes, Host, Pair, example_pair
 
 from support.cli.command import run
+from support.paths import SOURCE
+from support.setup.example_pairs import Machine, example_pair
 
-from base.host import quote
+from base.changes import Changes
 from base.outcome import Failure
 from node import corosync, daemon, system
 from verbs.replace_node import command as replace
 from verbs.replace_node.job import Job
 from verbs.setup import dns, qdevice
 from verbs.setup.adopt import cutover
+from verbs.setup.spec import Pair
 from zimbra import zimbra
 
 OWN = "2: eth0 inet 172.17.18.191/24\n"
 VIP = "2: eth0 inet 172.17.18.190/24\n"
-
-
-class Machine(Host):
-    """answers: the output of the commands that begin so, or a function that returns it. Others print nothing.
-    All succeed."""
-
-    def __init__(self, name, files=(), answers=()):
-        super().__init__("zcsmgr")
-        self.uname, self.files, self.answers = name, dict(files), dict(answers)
-        self.commands, self.modes = [], {}
-
-    def _run(self, argv, *_):
-        self.commands.append(quote(argv))
-        answer = next((one for begin, one in self.answers.items() if quote(argv).startswith(begin)), "")
-        return 0, (answer() if callable(answer) else answer) or "", ""
-
-    def _write(self, path, text, mode):
-        self.files[path], self.modes[path] = text, mode
-
-    def _describe(self, path):
-        return dict(path=path, mode=self.modes.get(path, 0o644), block="") if path in self.files else None
-
-    def call(self, operation, *arguments, timeout_s=None):
-        return {"run": self._run, "read": self.files.get, "write": self._write, "describe": self._describe,
-                "matches": lambda pattern: fnmatch.filter(self.files, pattern),
-                "which": lambda program: self.files.get(f"/usr/bin/{program}")}[operation](*arguments)
 
 
 def changes():

@@ -3,9 +3,11 @@
 import itertools
 
 import pytest
-from test_setup import example, example_pair, files
+
+from support.setup.example_pairs import example, example_pair
 
 from base import settings
+from verbs.setup import files
 
 PASSWORDS = dict.fromkeys(("astapor", "braavos"), "change-me")
 SYNTAXES = {"zcsmgr.conf": (settings.libconfig, lambda spec: files.zcsmgr_conf(spec, PASSWORDS)),

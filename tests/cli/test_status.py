@@ -5,18 +5,12 @@ import pathlib
 import re
 
 import pytest
-from test_cli import DONE, NO_DAEMON, REFUSED, TIMEOUT, answer_with
 
 from support.cli import situations
+from support.cli.answers import DONE, NO_DAEMON, REFUSED, TIMEOUT, show
 from support.cli.command import FakeServer, run
 
 PEER_OFFLINE = {"level": "warning", "text": "braavos is offline"}
-
-
-def show(server: FakeServer, status: dict, *arguments: str) -> tuple[int, list[str]]:
-    server.answers(answer_with(status))
-    result = run("--socket", server.path, *(arguments or ["status"]))
-    return result.returncode, result.stdout.splitlines()
 
 
 def changed(status: dict, users: str = "served", **service: object) -> dict:

@@ -5,8 +5,8 @@ import re
 import time
 
 import pytest
-from test_cli import history, record
 
+from support.cli.answers import history, record
 from support.cli.command import FakeServer
 
 

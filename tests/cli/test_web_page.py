@@ -4,15 +4,11 @@ browser."""
 import re
 
 import pytest
-from test_cli import record, takeover
-from test_web import Daemon, Page, Web, daemon, web  # noqa: F401
 
 from support.cli import situations, web_clusters
+from support.cli.answers import record, takeover
 from support.cli.command import run
-
-
-def section(source: str, name: str) -> str:
-    return re.search(f'<section id="{name}".*?</section>', source, re.S)[0]
+from support.cli.status_page import Daemon, Page, Web, daemon, section, web  # noqa: F401
 
 
 def items(source: str, name: str) -> list[str]:

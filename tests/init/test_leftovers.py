@@ -3,9 +3,9 @@
 
 
 import pytest
-from test_systemd import SLEEPER, watch  # noqa: F401
 
 from support.init.box import Box, until
+from support.init.unit_monitor import SLEEPER, watch  # noqa: F401
 
 WRITER = "[Service]\nExecStart=sh -c 'exec sleep 1000 >>/srv/mail/app.db'\n"
 MOUNT = """{ type = "filesystem"; name = "mount"; device = "tmpfs"; directory = "/srv/mail";

@@ -4,9 +4,9 @@
 import re
 
 import pytest
-from test_systemd import SLEEPER, findings, watch  # noqa: F401
 
 from support.init.box import Box, until
+from support.init.unit_monitor import SLEEPER, findings, watch  # noqa: F401
 from support.paths import SOURCE
 
 BELOW = ("blk-availability.service", "iscsid.service", "open-iscsi.service", "libvirtd.service")

@@ -5,9 +5,9 @@ import json
 import subprocess
 
 import pytest
-from test_systemd import SLEEPER, box, watch  # noqa: F401
 
 from support.init.box import Box, until
+from support.init.unit_monitor import SLEEPER, box, watch  # noqa: F401
 
 
 def runs(system: Box, pid_file: str) -> bool:

@@ -3,8 +3,18 @@
 only Consistent at first, `drbdadm outdate` does not work, and some answers differ. Played
 by the lab's stand-in."""
 
-from test_links import test_the_passive_loses_one_cable_after_the_other  # noqa: F401
-from test_power import test_the_active_loses_its_power_in_a_burst_of_mail  # noqa: F401
-from test_roles import test_the_kernel_and_its_stand_in_answer_alike  # noqa: F401
+from support.lab import stories
 
 LAB = {"mode": "fencing", "drbd": "9.2.16"}
+
+
+def test_the_passive_loses_one_cable_after_the_other(lab, mail, active, passive):
+    stories.the_passive_loses_one_cable_after_the_other(lab, mail, active, passive)
+
+
+def test_the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passive):
+    stories.the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passive)
+
+
+def test_the_kernel_and_its_stand_in_answer_alike(lab, active):
+    stories.the_kernel_and_its_stand_in_answer_alike(lab, active)

@@ -2,7 +2,7 @@
 """Cables and switches: lan has the clients and a ring of the cluster, disk the replication and
 another ring."""
 
-from support.lab.watched import NAMES
+from support.lab import stories
 
 LAB = {"mode": "fencing"}
 
@@ -22,25 +22,7 @@ def test_a_silent_partition_costs_the_passive_its_power(lab, mail, active, passi
 
 
 def test_the_passive_loses_one_cable_after_the_other(lab, mail, active, passive):
-    before = lab.suite(active)
-    lab.unplug(passive, "lan")
-    mail.flows()
-    lab.plug(passive)
-    lab.unplug(passive, "disk")
-    lab.wait_disk(passive, "Outdated")
-    mail.flows()
-    # The kernel asked, and the other copy had been marked by then.
-    assert [record["number"] for record in lab.news(active, "FENCE_PEER_ANSWERED")] in ([4], [4, 4])
-    assert lab.news(passive, "OUTDATING")
-    # A copy that lacks mail is not taken, not even on the operator's order.
-    assert not lab.service(active)["nodes"][passive - 1]["current"]
-    assert lab.zcsmgr(active, "move", "zimbra", NAMES[passive - 1], check=False).returncode == 1
-    lab.plug(passive)
-    lab.wait_sync()
-    assert not lab.news(active, "FENCING")
-    assert lab.suite(active) == before
-    lab.zcsmgr(active, "move", "zimbra", NAMES[passive - 1])
-    mail.flows()
+    stories.the_passive_loses_one_cable_after_the_other(lab, mail, active, passive)
 
 
 def test_the_active_loses_its_clients(lab, mail, active, passive):

@@ -3,35 +3,16 @@
 
 import pytest
 
+from support.lab import stories
+from support.lab.stories import answers, first
 from support.lab.watched import NAMES
 from support.lab.witness import Witness
 
 LAB = {"mode": "fencing"}
-ANSWER_S = 20  # after which the kernel's handler gives up
-
-
-def answers(lab, node):
-    return [record["number"] for record in lab.news(node, "FENCE_PEER_ANSWERED")]
-
-
-def first(lab, node, code):
-    return lab.news(node, code)[0]["time"]
 
 
 def test_the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passive):
-    lab.crash(active)
-    burst.calm()
-    lab.wait_active(passive)
-    burst.flows()
-    codes = [record["code"] for record in lab.news(passive)]  # in order: their times may be equal
-    assert codes.index("FENCED") < codes.index("ACQUIRED")
-    # The kernel asks before it promotes, and need not wait for the answer.
-    assert answers(lab, passive) == [7]
-    assert first(lab, passive, "FENCE_PEER_ANSWERED") - first(lab, passive, "ACQUIRED") < ANSWER_S / 2
-    lab.until("the power switch has switched it on again", lambda: lab.is_on(active))
-    lab.wait_back(active)
-    assert lab.service(active)["holder"] == NAMES[passive - 1]
-    assert not lab.facts(active)["primary"]
+    stories.the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passive)
 
 
 def test_the_passive_loses_its_power(lab, mail, active, passive):

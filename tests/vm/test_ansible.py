@@ -6,13 +6,13 @@ import shutil
 import subprocess
 
 import pytest
-from test_setup import traces
 
 from support.lab import qnetd
 from support.lab.stage import audited
 from support.manual import manual, transcript
 from support.vm.bare import FENCE, SETUP_S, bare_machines
 from support.vm.machines import BMC_PASSWORD, IMAGES, SOURCE, read, run, write
+from support.vm.traces import traces
 
 SECRET = "[47, 11] $x"  # YAML, Ansible and a shell could each take it for something else
 VAULT_PASSWORD = "opens-the-vault"

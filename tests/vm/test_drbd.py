@@ -3,7 +3,7 @@
 
 from support.lab.slow_standby import names_standby, slow_link
 from support.lab.watched import NAMES
-from support.vm.machines import DRBD_9
+from support.vm.resync_rate import rate
 
 
 def test_the_disk_of_the_active_fails(lab, mail, active, passive):
@@ -15,14 +15,6 @@ def test_the_disk_of_the_active_fails(lab, mail, active, passive):
     lab.disk_mend(active)
     lab.exec(active, "drbdadm", "attach", "optzimbra")
     lab.wait_sync()
-
-
-def rate(lab, megabytes):
-    for node in lab.nodes:
-        # The other one's node-id counts from 0.
-        which = ["peer-device-options", "optzimbra", str(2 - node), "0"] if DRBD_9 else \
-            ["disk-options", "0"]
-        lab.exec(node, "drbdsetup", *which, "--c-plan-ahead=0", f"--resync-rate={megabytes}M")
 
 
 def test_a_copy_that_is_being_renewed_is_not_moved_to(lab, mail, active, passive):

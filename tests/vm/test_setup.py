@@ -8,10 +8,9 @@ import pytest
 
 from support.lab.stage import audited, counted
 from support.vm.bare import ADOPT, FENCE, NEW_PAIR, PLAIN_SERVER, THIRD, bare_machines
+from support.vm.traces import traces
 
 COMMAND = f"{NEW_PAIR} --volume-group vg0 --size 300M --qdevice volantis --crash-test"
-TRACES = ("find /etc /var/lib/zcsmgr/setup.json -path /etc/lvm -prune -o -printf '%p %T@\\n' || true\n"
-          "pidof corosync master || true; cat /proc/sys/kernel/random/boot_id; wipefs /dev/vdb; lvs")
 
 
 @pytest.fixture(scope="module")
@@ -34,10 +33,6 @@ def single_server(built):
     yield
     built.reset()
     built.make_volume_group(1, 2)
-
-
-def traces(lab):
-    return [lab.shell(node, TRACES) for node in lab.nodes]
 
 
 def filesystem_mb(lab):

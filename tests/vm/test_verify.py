@@ -4,10 +4,10 @@
 import json
 
 import pytest
-from test_drbd import rate
 
 from support.lab.watched import NAMES
 from support.vm.machines import Machines
+from support.vm.resync_rate import rate
 
 # Beyond the file system, so that no mail overwrites them. The third is the last block of the volume.
 BLOCKS = (158720, 160000, 163825)

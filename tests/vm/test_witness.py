@@ -2,9 +2,9 @@
 """Two machines and a witness, a third corosync node that stores nothing, instead of fence agents."""
 
 import pytest
-from test_watchdog import configure, daemon_stands_still, gone_before_taken_over, links_are_cut
 
 from support.lab.stage import reset
+from support.vm.third_vote import configure, daemon_stands_still, gone_before_taken_over, links_are_cut
 
 
 @pytest.fixture(scope="module")

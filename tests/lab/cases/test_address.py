@@ -8,29 +8,12 @@ import time
 import pytest
 
 from support.drivers import netfs_util
-from support.drivers.netfs_util import Driver, Lan, addresses_of, mac_of, neighbour, reaches, until
+from support.drivers.lan import IP4, IP6, _lan, driver  # noqa: F401
+from support.drivers.netfs_util import Driver, addresses_of, mac_of, neighbour, reaches, until
 from support.lab import obstacles
 from support.manual import advice
 
-IP4 = "10.77.0.100"
-IP6 = "fd77::100"
 HELPER = netfs_util.IN_NAMESPACE
-NODES = {"a": ("10.77.0.1/24", "fd77::1/64"), "b": ("10.77.0.2/24", "fd77::2/64"),
-         "client": ("10.77.0.9/24", "fd77::9/64")}
-
-
-@pytest.fixture(name="lan")
-def _lan():
-    lan = Lan()
-    for name, addresses in NODES.items():
-        lan.add(name, *addresses)
-    yield lan
-    lan.close()
-
-
-def driver(lan, tmp_path, node="a", ip=f"{IP4}/24", interface="eth0", options=""):
-    return Driver(lan.hosts[node], tmp_path / f"{node}-{ip.replace('/', '-')}.conf",
-                  f'type = "address"; ip = "{ip}"; interface = "{interface}";', options)
 
 
 @pytest.fixture(name="address")

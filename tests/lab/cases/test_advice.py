@@ -1,44 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Takes the commands out of a message, runs them as printed, and sees the problem gone."""
 
-import json
 import os
 import re
 
 from support.lab.by_hand import ssh_to_braavos, type_on
 from support.lab.reloading import reloaded
-from support.manual import advice
+from support.manual.following import await_advice, follow, follow_finding, lines
 
 LAB = {"mode": "manual"}
 
 
-def lines(lab, node):
-    status = lab.status(node)
-    return [line["text"] for line in status["attention"] + status["services"][0]["why"]]
-
-
-def await_advice(lab, node, problem, seconds=30):
-    """The commands of the line that names the problem."""
-    text = lab.until(f"the status says: {problem}", lambda: next(
-        (text for text in lines(lab, node) if problem in text), None), seconds, 0.3)
-    return advice.commands(text)
-
-
-def follow(lab, node, commands):
-    lab.exec(node, "bash", "-ec", "\n".join(commands))
-
-
 def await_ok(lab, node):
     lab.until("the status is OK", lambda: lab.zcsmgr(node, "status", check=False).returncode == 0, 60, 0.3)
-
-
-def follow_finding(lab, node, problem, config="/etc/zcsmgr/zcsmgr.conf"):
-    def findings():
-        found = json.loads(lab.zcsmgr(node, "--json", "check", "--config", config, check=False).stdout)
-        return [one["text"] for one in found if problem in one["text"]]
-
-    follow(lab, node, advice.commands(findings()[0]))
-    assert findings() == []
 
 
 def test_programs_with_wrong_permissions(lab):

@@ -5,9 +5,9 @@ import os
 import re
 
 import pytest
-from test_configuration import file  # noqa: F401
 
 from support.lab.cluster import until
+from support.lab.daemons import file  # noqa: F401
 from support.lab.reloading import reloaded
 
 LAB = {"mode": "fencing", "token": 1000}

@@ -4,12 +4,12 @@
 import json
 
 import pytest
-from test_quorum_host import NEW, OLD, connected_to, kind  # noqa: F401
-from test_split_brain import stop_daemon
 
 from support.lab import obstacles, shipped
 from support.lab.applying import (AUTHKEY, COROSYNC, DRBD, HOSTS, IN_FORCE, MOUNT_OPTION, ZCSMGR, apply, edit,
                                   keeping_files, run, text)
+from support.lab.daemons import stop_daemon
+from support.lab.quorum_hosts import NEW, OLD, connected_to, kind  # noqa: F401
 
 LAB = {"mode": "fencing", "token": 3000, "qdevice": shipped.QDEVICE, "watchdog": 10, "lease": 30}
 

@@ -4,11 +4,11 @@
 import itertools
 
 import pytest
-from test_quorum_host import NEW, OLD, connected_to, kind, wait_ready  # noqa: F401
 
 from support.lab import shipped
 from support.lab.applying import (BAD_MOUNT_OPTION, COROSYNC, DRBD, MOUNT_OPTION, ZCSMGR, Interrupter, apply,
                                   edit, files, is_unfinished, keeping_files, text, wait_healthy)
+from support.lab.quorum_hosts import NEW, OLD, connected_to, kind, wait_ready  # noqa: F401
 
 LAB = {**shipped.RECOMMENDED, "token": 3000}
 RECORD = "change.json"

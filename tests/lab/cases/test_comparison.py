@@ -7,6 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from support.lab.cluster import Cluster
+from support.lab.comparison import check, differences, put  # noqa: F401
 from support.lab.reloading import reloaded
 from support.manual import advice
 from support.zimbra.package_cluster import STAND_INS
@@ -39,33 +40,6 @@ DIFFERENT = [  # file, what stands there, what takes its place, what is told of 
     ("/etc/logrotate.d/zimbra", "daily", "yearly", "/etc/logrotate.d/zimbra"),
     (SPOOL, "0 *", "1 *", "Zimbra's crontab"),
 ]
-
-
-def check(lab, node):
-    return json.loads(lab.zcsmgr(node, "--json", "check", check=False).stdout)
-
-
-def differences(lab, node):
-    return {one["object"]: one for one in check(lab, node)
-            if "node" not in one and one["finding"] != "ok"}
-
-
-@pytest.fixture
-def put(lab):
-    """Writes a file on a node, and afterwards what was there before."""
-    before = []
-
-    def write(node, path, text):
-        old = lab.exec(node, "cat", path, check=False)
-        before.append((node, path, old.stdout if old.returncode == 0 else None))
-        lab.exec(node, "sh", "-c", f"mkdir -p $(dirname {path})")
-        lab.put(node, path, text)
-    yield write
-    for node, path, text in reversed(before):
-        if text is None:
-            lab.exec(node, "rm", "-f", path)
-        else:
-            lab.put(node, path, text)
 
 
 @pytest.fixture

@@ -3,27 +3,11 @@
 
 import pytest
 
-from support.lab.cluster import NAMES, Cluster, read, until, write
+from support.lab.cluster import NAMES, Cluster, until, write
+from support.lab.daemons import FILE, file, restart  # noqa: F401
 from support.lab.reloading import distribute
 
-FILE = ("etc", "upper", "zcsmgr", "zcsmgr.conf")
 TAKEN = "172.17.18.10"  # by the client
-
-
-@pytest.fixture
-def file(lab):
-    """The file's text; it is what it was again afterwards, everywhere."""
-    text = read(lab.node_path(1, *FILE))
-    yield text
-    for node in lab.nodes:
-        lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
-    lab.zcsmgr(1, "reload", check=False)
-    restart(lab, 2)
-
-
-def restart(lab, node):
-    lab.kill(node, "zcsmgrd")
-    lab.wait_back(node)
 
 
 def test_a_node_with_another_file_takes_no_service(lab, file):

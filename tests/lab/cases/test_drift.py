@@ -5,9 +5,9 @@ import contextlib
 import json
 
 import pytest
-from test_comparison import check, differences, put  # noqa: F401
 
 from support.lab.cluster import SOURCE
+from support.lab.comparison import check, differences, put  # noqa: F401
 from support.lab.reloading import reloaded
 
 LAB = {"mode": "fencing", "board_s": 0.5}

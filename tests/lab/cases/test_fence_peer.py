@@ -7,9 +7,8 @@ import os
 import signal
 import time
 
-from test_history import restart_daemon
-
 from support.lab.cluster import NAMES, read, until, write
+from support.lab.daemons import restart_daemon
 from support.lab.reloading import exchange_heartbeats
 
 LAB = {"mode": "fencing"}

@@ -7,10 +7,9 @@ import signal
 import subprocess
 import time
 
-from test_failures import shadow
-
 from support.lab.cluster import NAMES, until
 from support.lab.reloading import reloaded
+from support.lab.shadowing import shadow
 
 LAB = {"mode": "fencing"}
 KNOWN_S = 4  # from then on a dead node is not taken for alive; corosync itself needs 6.6 s

@@ -3,9 +3,8 @@
 
 import re
 
-from test_configuration import file  # noqa: F401
-
 from support.lab.cluster import Cluster, require_programs, until
+from support.lab.daemons import file  # noqa: F401
 
 WEB = """{ type = "ocf"; name = "web"; agent = "ocf:heartbeat:anything";
       start_timeout = 60; stop_timeout = 15;

@@ -9,6 +9,7 @@ import pytest
 from pytest import approx
 
 from support.lab.cluster import NAMES
+from support.lab.daemons import restart_daemon
 
 LAB = {"mode": "fencing"}
 TOLERANCE_S = 2  # a heartbeat's interval, and the test's own commands
@@ -37,11 +38,6 @@ def began(outage):
 def ended(lab, node):
     lab.until("the outage has ended", lambda: last_outage(lab, node)["code"] == "OUTAGE_ENDED")
     return last_outage(lab, node)
-
-
-def restart_daemon(lab, node):
-    old = set(lab.kill(node, "zcsmgrd"))
-    lab.until("zcsmgrd has ended", lambda: not old & set(lab.pids(node, "zcsmgrd")))
 
 
 def test_a_blocked_failover_is_an_open_outage_from_the_loss_of_power(lab, dead_bmcs):

@@ -7,26 +7,23 @@ import os
 import shutil
 
 import pytest
-from test_month import assert_undisturbed, gather, invocations
-from test_upgrade import RELEASED, VERSIONS, unpack_release
 
 from support.lab.cluster import BASE, BUILD, SOURCE, run
+from support.lab.releases import CURRENT, PREVIOUS, RELEASED, REMOVE_THE_LABS, VERSIONS, unpack_release
 from support.lab.stage import audited
 from support.lab.systemd_cluster import MAIL, UNITS, SystemdCluster, is_debian_12
+from support.lab.undisturbed import assert_undisturbed, gather, invocations
 from support.lab.users import Users
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
 WORK = os.path.join(BUILD, "installed")  # the nodes see it, read-only
 BUILD_S = 900
-PREVIOUS, CURRENT = list(VERSIONS.values())[-2:]
 # Not a release with the version of this tree: rpm would refuse the upgrade, and --version would not show it.
 PREVIOUS_COMMIT = [commit for commit, protocol in RELEASED.items() if VERSIONS[protocol] == PREVIOUS][-1]
 # DRBD's tools are stand-ins here, and rpm does not know what dpkg has installed.
 INSTALL = {"deb": "dpkg --ignore-depends=drbd-utils --install {}/zcsmgr_*.deb",
            "rpm": "rpm --force-debian --nodeps --upgrade {}/zcsmgr-[0-9]*.rpm"}
-REMOVE_THE_LABS = """rm -r /usr/local/sbin/zcsmgr* /usr/local/libexec/zcsmgr \\
-    /etc/systemd/system/{zcsmgr*.service,corosync*.service.d}"""
 
 
 class InstalledCluster(SystemdCluster):

@@ -7,10 +7,10 @@ import signal
 import subprocess
 
 import pytest
-from test_configuration import restart
-from test_failures import shadow, unshadow
 
 from support.lab.cluster import NAMES, read, until
+from support.lab.daemons import restart
+from support.lab.shadowing import shadow, unshadow
 
 LAB = {"old": [2]}
 V1 = "/sys/fs/cgroup/systemd/zcsmgr-lab"

@@ -14,8 +14,8 @@ from typing import Dict, Iterator, List, Tuple
 
 import pytest
 
+from support.drivers.lvm import lvm_command
 from support.drivers.netfs_util import RESOURCE_PROGRAM, Namespace, command
-from support.lab.cluster import PACKAGES, require_programs
 
 TOOL = """#!/bin/sh
 name=${{0##*/}}
@@ -40,16 +40,6 @@ ON_DRBD = '{ type = "drbd"; resource = "mail"; }, '
 # The device of a Secondary exists, and cannot be opened.
 SECONDARY = "mount --bind /dev/drbd1 /dev/drbd1; mount -o remount,bind,nodev /dev/drbd1"
 DEVICES_FILE = 'use_devicesfile = 1 search_for_devnames = "none"'
-
-
-def lvm_command() -> str:
-    if "ZCSMGR_LVM" in os.environ:
-        return os.environ["ZCSMGR_LVM"]
-    require_programs("lvm2", "libdevmapper-event1.02.1")
-    packages = Path(PACKAGES)
-    (program,) = (packages / "lvm2").glob("**/sbin/lvm")
-    (library,) = (packages / "libdevmapper-event1.02.1").glob("**/libdevmapper-event.so.*")
-    return f"LD_LIBRARY_PATH={library.parent} {program}"
 
 
 class Host:

@@ -5,12 +5,12 @@ import re
 import subprocess
 
 import pytest
-from test_split_brain import part
 
 from support.lab import shipped
 from support.lab.by_hand import ssh_to
 from support.lab.cluster import SOURCE, Cluster, read, write
 from support.lab.reloading import distribute, exchange_heartbeats, reloaded
+from support.lab.split_brain import part
 from support.lab.stage import reset
 from support.lab.watched import VIP
 from support.manual.reader import Installed, printed

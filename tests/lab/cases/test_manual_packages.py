@@ -3,11 +3,11 @@
 tests run in this order."""
 
 import pytest
-from test_patches import assert_patched, database
 
 from support.manual.reader import Installed
 from support.zimbra.package_cluster import PackageCluster
 from support.zimbra.release import Package
+from support.zimbra.updates import assert_patched, database
 
 
 class Pair(Installed, PackageCluster):

@@ -8,9 +8,9 @@ import re
 import subprocess
 
 import pytest
-from test_installed import CURRENT, REMOVE_THE_LABS
 
 from support.lab.cluster import BASE, BUILD, PROGRAMS, SOURCE, Cluster, run, write
+from support.lab.releases import CURRENT, REMOVE_THE_LABS
 from support.lab.systemd_cluster import CONFIG, INSTALL_S, MAIL, SystemdCluster, example_file, is_debian_12
 from support.manual.reader import Reader, printed
 

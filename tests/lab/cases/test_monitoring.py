@@ -6,9 +6,9 @@ import contextlib
 import fcntl
 
 import pytest
-from test_reach import switch
 
 from support.lab.alarms import Watch
+from support.lab.switch import switch
 
 LAB = {"mode": "fencing"}
 

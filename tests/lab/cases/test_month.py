@@ -7,18 +7,18 @@ import signal
 from collections.abc import Iterator
 
 import pytest
-from test_advice import await_advice, follow, follow_finding, lines
 
 from support.lab.stage import audited
 from support.lab.systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQL, UNITS,
                                          SystemdCluster, is_debian_12)
+from support.lab.undisturbed import assert_undisturbed, gather, invocations
 from support.lab.users import Users
 from support.lab.watched import NAMES
+from support.manual.following import await_advice, follow, follow_finding, lines
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
 PACKAGES = ("postfix", "dovecot-core", "dovecot-imapd", "postgresql-15")
-TROUBLE = {"RESOURCE_FAILED", "START_FAILED", "STOP_FAILED", "MOVE_FAILED_HERE", "FENCING", "RESET"}
 RENEW = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail.example.org \\
     -keyout /etc/ssl/private/ssl-cert-snakeoil.key -out /etc/ssl/certs/ssl-cert-snakeoil.pem
 systemctl {} dovecot"""
@@ -69,29 +69,8 @@ def edit(lab: SystemdCluster, text: str) -> None:
         lab.put(node, CONFIG, text)
 
 
-def gather(lab: SystemdCluster, node: int) -> None:
-    for service in lab.services:
-        lab.wait_sync(service)
-        lab.zcsmgr(node, "move", service, NAMES[node - 1])
-        lab.wait_active(node, service)
-
-
-def invocations(lab: SystemdCluster, node: int, *units: str) -> list[str]:
-    """The same as long as none of the units is restarted."""
-    found = lab.exec(node, "systemctl", "show", "--value", "-p", "InvocationID", *units).stdout.split()
-    assert len(found) == len(units)
-    return found
-
-
 def states(lab: SystemdCluster, node: int, units: tuple[str, ...] = UNITS) -> list[str]:
     return lab.exec(node, "systemctl", "is-active", *units, check=False).stdout.split()
-
-
-def assert_undisturbed(lab: SystemdCluster, active: int) -> None:
-    assert [record for node in lab.nodes for record in lab.news(node) if record["code"] in TROUBLE] == []
-    for name in lab.services:
-        service = lab.service(active, name)
-        assert (service["holder"], service["phase"], service["failures"]) == (NAMES[active - 1], "active", 0)
 
 
 def test_check_accepts_the_examples(lab: SystemdCluster, active: int) -> None:

@@ -7,9 +7,9 @@ import subprocess
 import sys
 
 import pytest
-from test_mounts import NAS, _nas, _stack  # noqa: F401
 
 from support.drivers import netfs_util
+from support.drivers.mount_stacks import NAS, _nas, _stack  # noqa: F401
 from support.drivers.netfs_util import command
 
 

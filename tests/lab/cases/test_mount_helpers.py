@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Iterator, List, Tuple
 
 import pytest
-from test_mounts import Stack
 
+from support.drivers.mount_stacks import Stack
 from support.drivers.netfs_util import results, until
 from support.lab.cgroups import cgroup_root, pids_in, write_now
 from support.paths import PROGRAMS

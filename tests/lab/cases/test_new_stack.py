@@ -2,9 +2,9 @@
 """What runs on the standby before a move is restarted; what the operator starts on a stack is kept."""
 
 import pytest
-from test_configuration import file, restart  # noqa: F401
 
 from support.lab.cluster import Cluster
+from support.lab.daemons import file, restart  # noqa: F401
 
 # Its server keeps a file open in the service's directory.
 AGENT = """#!/bin/sh

@@ -2,9 +2,9 @@
 """A service that an OCF resource agent runs beside the mail suite."""
 
 import pytest
-from test_configuration import file  # noqa: F401
 
 from support.lab.cluster import require_programs, until
+from support.lab.daemons import file  # noqa: F401
 
 IDLER = """{ type = "ocf"; name = "idler"; agent = "ocf:heartbeat:anything"; monitor_interval = 1;
       options = { binfile = "/usr/bin/tail"; cmdline_options = "-f /dev/null"; pidfile = "/run/idler.pid"; };

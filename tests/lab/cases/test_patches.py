@@ -6,12 +6,11 @@ import re
 import pytest
 
 from support.lab.cluster import run, write
-from support.lab.stage import counted
-from support.lab.watched import NAMES
 from support.manual import manual
 from support.manual.manual import steps
 from support.zimbra.package_cluster import UPDATE, PackageCluster
 from support.zimbra.release import Package
+from support.zimbra.updates import assert_patched, database, mail  # noqa: F401
 
 PATCH, UPGRADE, MONTH = "patches", "upgrading-zimbra", "a-month-in-one-move"
 PACKAGES = "Zimbra's packages"
@@ -31,43 +30,12 @@ def installed(built):
         built.type(node, "apt-get update && apt-get install tool")
 
 
-@pytest.fixture
-def mail(lab, request):
-    with counted(lab, request.node.name, 5) as mails:
-        yield mails
-
-
 def follow(lab, commands):
     for node, line in commands:
         if line == "zcsmgr check":
             assert lab.problems() == {}
         else:
             lab.type(node, line)
-
-
-def database(lab, node):
-    """{package: "hold installed VERSION"} for Zimbra's packages."""
-    listing = lab.exec(node, "dpkg-query", "-Wf",
-                       "${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n", "zimbra-*").stdout
-    return dict(line.split(" ", 1) for line in listing.splitlines() if "not-installed" not in line)
-
-
-def assert_patched(lab, version):
-    """Both nodes have the version and hold it, and Zimbra runs with its files after a move."""
-    packages = database(lab, 1)
-    assert packages == database(lab, 2)
-    assert all(state.startswith("hold installed ") for state in packages.values())
-    assert "zimbra-drive" not in packages
-    for name in ("zimbra-patch", "zimbra-openssl", f"zimbra-zimlet-{version}"):
-        assert packages[name] == f"hold installed {version}"
-    assert lab.problems() == {}
-    standby = 3 - lab.wait_holder()
-    assert lab.type(standby, "ls -A /opt/zimbra") == ""
-    lab.wait_sync()
-    lab.zcsmgr(1, "move", "zimbra", NAMES[standby - 1])
-    assert lab.facts(standby)["mail"]
-    for path in ("lib/patch-level", "common/lib/libssl"):
-        assert lab.type(standby, f"cat /opt/zimbra/{path}") == version
 
 
 def lose(lab, node):

@@ -6,8 +6,8 @@ import subprocess
 import sys
 
 import pytest
-from test_address import IP4, IP6, _lan, driver as vip_driver  # noqa: F401
 
+from support.drivers.lan import IP4, IP6, _lan, driver as vip_driver  # noqa: F401
 from support.drivers.netfs_util import Driver, Namespace, addresses_of, mac_of, until
 from support.drivers.place import _ext4, _place  # noqa: F401
 from support.lab import obstacles

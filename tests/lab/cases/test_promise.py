@@ -8,8 +8,8 @@ import re
 import time
 
 import pytest
-from test_qdevice import wait_votes
 
+from support.lab.quorum_hosts import wait_votes
 from support.lab.stage import audited
 
 CLUSTERS = {

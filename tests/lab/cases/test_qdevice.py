@@ -6,21 +6,10 @@ import signal
 import time
 
 from support.lab.cluster import until
+from support.lab.quorum_hosts import wait_votes
 
 LAB = {"mode": "third-vote", "token": 1000, "lease": 12, "qdevice": {"algorithm": "ffsplit"}}
 NOTICED_S = 20  # 7 s, and time for a busy host
-
-
-def votes(lab, node):
-    """How many corosync counts there."""
-    text = lab.exec(node, "corosync-quorumtool", "-s", check=False).stdout
-    return next((int(line.split()[2]) for line in text.splitlines()
-                 if line.startswith("Total votes:")), 0)
-
-
-def wait_votes(lab, number):
-    until(f"every node counts {number} votes",
-          lambda: all(votes(lab, node) == number for node in lab.nodes), 40, 0.2)
 
 
 def check(lab):

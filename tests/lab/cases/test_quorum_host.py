@@ -3,53 +3,28 @@
 a majority of its own."""
 
 import json
-import os
 import re
 import time
 
 import pytest
 
-from support.lab import qnetd, shipped
+from support.lab import shipped
 from support.lab.by_hand import ssh_to_braavos, type_on
-from support.lab.cluster import NAMES, PACKAGES, Cluster, until
+from support.lab.cluster import NAMES, until
+from support.lab.quorum_hosts import NEW, OLD, connected_to, kind, wait_ready, warning  # noqa: F401
 from support.lab.reloading import exchange_heartbeats, reloaded
 from support.manual import advice
 
 LAB = {"mode": "fencing", "token": shipped.TOKEN_MS, "qdevice": shipped.QDEVICE, "watchdog": 5, "lease": 12}
-OLD, NEW = qnetd.ADDRESS, "10.77.3.10"
 CONF = "/etc/corosync/corosync.conf"
 CODE = "WHY_QUORUM_SERVERS"
 # After a partition, a standby with a real majority has taken over by then, with or without fence agents.
 FAILOVER_S = 40
 
 
-class TwoServers(Cluster):
-    def start_qnetd(self):
-        super().start_qnetd()
-        self.add_machine("new", "vote", NEW + "/24")
-        os.mkdir(self.path("new"))
-        self._start_outside("new-qnetd", ["nsenter", f"--net=/proc/{self.holder('new')}/ns/net",
-                                          *qnetd.server(PACKAGES, self.path("new"))])
-
-
-@pytest.fixture(scope="module")
-def kind():
-    return TwoServers
-
-
-def warning(lab, node):
-    return next((one["text"] for one in (lab.status(node) or {"attention": []})["attention"]
-                 if "the same quorum server" in one["text"]), None)
-
-
 def configure(lab, host, nodes=(1, 2)):
     for node in nodes:
         lab.put(node, CONF, lab.corosync_conf().replace(OLD, host))
-
-
-def connected_to(lab, node):
-    """By the kernel's account."""
-    return re.findall(r"(\S+):5403\b", lab.exec(node, "ss", "-Htn", "state", "established").stdout)
 
 
 def corosync_has_quorum(lab, node):
@@ -59,16 +34,6 @@ def corosync_has_quorum(lab, node):
 def wait_inquorate(lab, node):
     until(f"{NAMES[node - 1]} has no quorum", lambda: (lab.status(node) or {}).get("quorate") is False,
           pause=0.2)
-
-
-def wait_ready(lab, address):
-    until(f"both nodes use {address}",
-          lambda: all(connected_to(lab, node) == [address] for node in lab.nodes))
-    until("both daemons know that", lambda: all(
-        (one["quorum_server"] or "").startswith(f"{address} ") for node in lab.nodes
-        for one in lab.status(node)["nodes"]), pause=0.2)
-    until("failover is ready", lambda: all(lab.service(node)["failover"]["ready"] and not warning(lab, node)
-                                           for node in lab.nodes), 40, 0.5)
 
 
 def findings(lab, level):

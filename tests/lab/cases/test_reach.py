@@ -1,12 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """No client gets through to the service, though all cables are in order."""
 
-from support.lab.cluster import Cluster, run
-
-
-def switch(lab: Cluster, *arguments: str) -> None:
-    """At the switch of the clients' network."""
-    run(["nsenter", f"--net=/proc/{lab.holder('switch')}/ns/net", "ip", "link", "set", *arguments])
+from support.lab.cluster import Cluster
+from support.lab.switch import switch
 
 
 def test_an_uplink_that_is_lost_stands_in_the_status_of_both_nodes(lab: Cluster) -> None:

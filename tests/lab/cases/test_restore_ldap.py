@@ -9,11 +9,11 @@ import shlex
 import subprocess
 
 import pytest
-from test_setup_adopt import path
 
 from support.drivers.netfs_util import until
 from support.lab.cluster import LAB, PACKAGES, SOURCE, read, require_programs, write
 from support.setup.setup_hosts import Machine
+from support.setup.surveys import path
 from support.zimbra import ldap_config
 from support.zimbra.description import ZIMBRA_ID
 

@@ -5,10 +5,10 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from test_configuration import file  # noqa: F401
 
 from support.lab.alarms import VIEWER
 from support.lab.cluster import Cluster, require_programs, until
+from support.lab.daemons import file  # noqa: F401
 
 CONF = "/etc/zcsmgr/zcsmgr.conf"
 AGENT = "/usr/lib/ocf/resource.d/lab/talker"

@@ -3,7 +3,7 @@
 
 import subprocess
 
-from test_failures import shadow
+from support.lab.shadowing import shadow
 
 LAB = {"services": 2}
 

@@ -2,48 +2,28 @@
 """`zcsmgr setup --adopt` of a running server with Zimbra's defaults, up to the cutover."""
 
 import json
-import pathlib
 import types
 
 import pytest
-from test_setup_stock import by_check, python, register
 
 from support.drivers.netfs_util import until
-from support.lab.cluster import BUILD, VIP, write
+from support.lab.cluster import VIP, write
 from support.manual import advice, manual
 from support.setup.setup_hosts import Hosts
+from support.setup.surveys import OPEN_PAIR, SERVER, by_check, path, prepare_for_installer, python, register
 from support.zimbra import tiny_zimbra_install
-from support.zimbra.description import (DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS,
-                                        SERVER_NAME, ZIMBRA_ID)
+from support.zimbra.description import DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS, SERVER_NAME
 from support.zimbra.release import Publisher
 
-SERVER = f"""
-    ip address add {VIP}/24 dev eth0; echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
-    useradd -M -U -u {ZIMBRA_ID} -d /opt/zimbra -s /bin/bash zimbra
-    mkdir /opt/zimbra; cd /opt/zimbra; mkdir bin conf libexec log redolog
-    echo 'PATH=/opt/zimbra/bin:$PATH' >.bash_profile"""
 # As in Zimbra, the resolver is restored through a sudo rule that goes with the package.
 DNS_CACHE_TOOLS = {
     "zmhostname": f"echo {SERVER_NAME}",
     "zmprov": f'[ "$1 $2" = "ms {SERVER_NAME}" ] || exit\n'
               'while shift 2; [ $# -gt 0 ]; do sed -i "/^${1#-}: $2$/d" ~/conf/server.ldif; done',
     "zmdnscachectl": f"[ $1 = stop -a -e {DNSCACHE_SUDOERS} ] && sed -i /127.0.0.1/d ~/conf/resolv.conf"}
-OPEN_PAIR = f"""
-from base.changes import Changes
-from base.record import Record
-from base.ssh import Remote
-from verbs.setup.adopt import adopt
-from zimbra import zimbra
-sys.argv[0] = "{BUILD}/bin/setup/main.py"
-peer, changes = Remote(here, "braavos", False), Changes(console, Record(here, "setup"), None)
-"""
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
 SYNC, COMPARISON, CUTOVER = "zimbra-enable-sync", "(compare the nodes", "zmcontrol stop"
 START, PEER_JOINS = "zcsmgr start zimbra\n", "braavos: systemctl enable --now zcsmgr\n"
-
-
-def path(machine, name):
-    return pathlib.Path(f"/proc/{machine.pid}/root{name}")
 
 
 @pytest.fixture
@@ -69,13 +49,6 @@ def install_default_packages(machine):
     write(path(machine, DNSCACHE_SUDOERS), "%zimbra ALL=NOPASSWD:/sbin/resolvconf\n")
     write(path(machine, "/var/lib/dpkg/info/zimbra-dnscache.list"), f"{DNSCACHE_SUDOERS}\n")
     machine.shell("mount -t tmpfs none /var/cache")
-
-
-def prepare_for_installer(machine):
-    register(machine, ("base-files", "1", ""))
-    machine.shell("""mount -t tmpfs none /var/cache; mount -t tmpfs none /etc/apt; mkdir /var/lib/apt
-        echo 'APT::Sandbox::User "root";' >/etc/apt/apt.conf
-        echo "127.0.1.1 $(hostname).got.com $(hostname)" >/etc/hosts""")
 
 
 def assert_only_the_dns_cache_is_gone(machine):

@@ -7,8 +7,8 @@ import sys
 
 import pexpect
 import pytest
-from test_lvm import lvm_command
 
+from support.drivers.lvm import lvm_command
 from support.lab.cluster import PACKAGES, PROGRAMS, require_programs, write
 from support.setup.setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
 

@@ -7,12 +7,11 @@ import subprocess
 import sys
 
 import pytest
-from test_setup_adopt import OPEN_PAIR, path, prepare_for_installer
-from test_setup_stock import PRELUDE, python
 
 from support.drivers.netfs_util import until
 from support.manual import advice
 from support.setup.setup_hosts import Hosts
+from support.setup.surveys import OPEN_PAIR, PRELUDE, path, prepare_for_installer, python
 from support.zimbra.release import Publisher
 
 HISTORY = "/opt/zimbra/.install_history"

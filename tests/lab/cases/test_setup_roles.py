@@ -6,12 +6,11 @@ import sys
 import types
 
 import pytest
-from test_setup_adopt import SERVER, path
-from test_setup_stock import by_check, python
 
 from support.drivers.netfs_util import until
 from support.lab.cluster import VIP, write
 from support.setup.setup_hosts import Hosts, Machine
+from support.setup.surveys import SERVER, by_check, path, python
 from support.zimbra import tiny_zimbra_install
 from support.zimbra.description import SERVER_NAME
 

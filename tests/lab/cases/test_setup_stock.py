@@ -4,25 +4,16 @@
 import json
 import os
 import signal
-import sys
 
 import pytest
 
 from support.drivers.netfs_util import until
-from support.lab.cluster import SOURCE, write
+from support.lab.cluster import write
 from support.manual import advice
 from support.setup.setup_hosts import TOOLS, Hosts
 from support.setup.stock_server import StockHosts
+from support.setup.surveys import by_check, python, register
 
-PRELUDE = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/admin")
-from base.console import Console
-from base.host import Host
-from base.outcome import Failure
-from base.review import Review
-here, console = Host("zcsmgr"), Console(False)
-review = Review(console)
-"""
 CLOUD_INIT = """
     mkdir -p /etc/cloud/cloud.cfg.d /var/lib/cloud/instance
     printf 'cloud_init_modules:\\n - update_hostname\\n - update_etc_hosts\\n' >/etc/cloud/cloud.cfg
@@ -85,25 +76,6 @@ def stock(tmp_path):
     made = StockHosts(tmp_path)
     yield made
     made.close()
-
-
-def python(hosts, source):
-    return hosts.here.namespace.run(sys.executable, "-c", PRELUDE + source, env=hosts.environment)
-
-
-def by_check(answer):
-    found = {}
-    for one in answer["obstacles"]:
-        found[one["check"], one["node"]] = found.get((one["check"], one["node"]), "") + one["text"]
-    return found
-
-
-def register(machine, *packages):
-    """Each package is a name, a version, and what it provides."""
-    status = "".join(f"Package: {name}\nStatus: install ok installed\nVersion: {version}\nArchitecture: all\n"
-                     f"Provides: {provided or name}\nMaintainer: none\nDescription: none\n\n"
-                     for name, version, provided in packages)
-    machine.shell(f"mkdir -p /var/lib/dpkg/updates /var/lib/dpkg/info; echo '{status}' >/var/lib/dpkg/status")
 
 
 def test_the_traits_of_a_stock_server_are_listed_before_the_first_change(hosts):

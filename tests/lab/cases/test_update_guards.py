@@ -6,17 +6,14 @@ import re
 import shlex
 
 import pytest
-from test_update_orders import installed, kind  # noqa: F401
 
-from support.lab.cluster import SOURCE
 from support.lab.watched import NAMES
 from support.zimbra.description import FACTS
 from support.zimbra.package_cluster import UPDATE
 from support.zimbra.release import Package
+from support.zimbra.updates import (FILES, PACKAGES, UPGRADE, VERSIONS, finish, installed, kind,  # noqa: F401
+                                    record_as_setup_does)
 
-UPGRADE = f"{UPDATE} ."
-VERSIONS, FILES = "/opt/zimbra/.zcsmgr-packages", "/opt/zimbra/.zcsmgr-files"
-PACKAGES = "Zimbra's packages"
 TO_BRAAVOS = "zcsmgr move --force zimbra braavos"
 
 
@@ -30,13 +27,6 @@ def fails_harmlessly(lab, line, exit_code=2):
     assert not lab.service(1)["until"], "failover is off"
     assert lab.type(1, f"cat {VERSIONS}") == record and lab.suite(1) == servers
     return output
-
-
-def finish(lab, active, line=UPDATE):
-    for node in (active, 3 - active):
-        lab.type(node, line)
-    lab.assert_like_single_server(active)
-    assert lab.problems() == {}
 
 
 def test_a_repository_that_fails_leaves_failover_on(lab):
@@ -111,11 +101,6 @@ def test_a_node_with_older_packages_does_not_downgrade_the_replica(lab):
     assert "directory of the installer" in lab.type(2, UPDATE, 1)
     assert not lab.service(2)["until"]
     finish(lab, 2, UPGRADE)
-
-
-def record_as_setup_does(lab, node):
-    lab.type(node, f"cd {SOURCE}/zcsmgr/admin && python3 -Bc 'from base.host import Host\n"
-             "from verbs.zimbra_update.contents import Record; Record(Host(\"zcsmgr\")).save()'")
 
 
 @pytest.mark.parametrize("record", ["none", "true", "false", "damaged"])

@@ -3,28 +3,18 @@
 
 All orders follow each other on one pair. Each ends with the update of the active node and of the standby."""
 
-import os
 
 import pytest
 
 from support.lab.watched import NAMES
-from support.zimbra.package_cluster import UPDATE, PackageCluster, RpmCluster
+from support.zimbra.package_cluster import UPDATE
+from support.zimbra.updates import installed, kind  # noqa: F401
 
 STANDBY = ("not_yet", "updated", "lost")
 # What happens to the active node, and to the service. Its last update follows in any case.
 MOVED = [("not_yet", "moves"), ("updated", "moves")]
 LOST = [("lost", "stays"), ("lost", "moves")]
 LOST_AT_PURGE = [("lost_at_purge", "stays"), ("lost_at_purge", "moves")]
-
-
-@pytest.fixture(scope="module")
-def kind():
-    return {"apt": PackageCluster, "dnf": RpmCluster}[os.environ.get("PACKAGE_MANAGER", "apt")]
-
-
-@pytest.fixture(scope="module", autouse=True)
-def installed(built):
-    built.install()
 
 
 def happen(lab, node, event, line, point):

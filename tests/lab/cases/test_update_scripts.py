@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr zimbra-update` with packages whose scripts fail, copy files, or restart Zimbra."""
 
-from test_update_guards import FILES, UPGRADE, VERSIONS, record_as_setup_does
-from test_update_orders import installed, kind  # noqa: F401
-
 from support.zimbra.package_cluster import UPDATE
 from support.zimbra.release import MAIN_CF, Package, postfix
+from support.zimbra.updates import (FILES, UPGRADE, VERSIONS, installed, kind,  # noqa: F401
+                                    record_as_setup_does)
 
 PAGE, FIXED = "/opt/zimbra/webclient/page", "/opt/zimbra/lib/patches/page"
 

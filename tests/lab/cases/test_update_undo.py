@@ -5,13 +5,11 @@ import json
 import re
 
 import pytest
-from test_patches import mail  # noqa: F401
-from test_update_guards import PACKAGES, UPGRADE, finish
-from test_update_orders import installed, kind  # noqa: F401
 
 from support.lab.by_hand import ssh_to
 from support.zimbra.package_cluster import PROGRAMS, UPDATE
 from support.zimbra.release import Package
+from support.zimbra.updates import PACKAGES, UPGRADE, finish, installed, kind, mail  # noqa: F401
 
 UNDO = f"{UPDATE} --undo"
 HOME, COPIES = "/opt/zimbra", "/opt/zimbra/.zcsmgr-undo"

@@ -5,9 +5,9 @@ flows. Clients notice nothing, and no replica is taken for one that was rolled b
 import re
 
 import pytest
-from test_upgrade import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
 
 from support.lab.cgroups import read
+from support.lab.releases import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
 from support.lab.shipped import RECOMMENDED
 from support.lab.watched import until
 

@@ -4,10 +4,10 @@
 import re
 
 import pytest
-import test_years
-from test_years import admin, lab, pytestmark  # noqa: F401
 
 from support.lab import shipped
+from support.zimbra import procedures
+from support.zimbra.procedures import admin, lab, pytestmark  # noqa: F401
 from support.zimbra.years_cluster import DEVICE_SECTION, YearsCluster
 
 
@@ -29,8 +29,8 @@ def kind():
 
 
 @pytest.mark.parametrize("procedure", [
-    test_years.test_a_timeout, test_years.test_the_authkey, test_years.test_a_setting_while_a_node_is_away,
-    test_years.test_the_node_addresses, test_years.test_a_site_shutdown])
+    procedures.a_timeout, procedures.the_authkey, procedures.a_setting_while_a_node_is_away,
+    procedures.the_node_addresses, procedures.a_site_shutdown])
 def test_a_procedure(lab, admin, procedure):  # noqa: F811
     procedure(lab, admin)
 
@@ -42,4 +42,4 @@ def test_back_to_one_server(lab, admin):  # noqa: F811
     advice = lab.until("`why` asks for a confirmation", lambda: re.search(
         r"zcsmgr confirm-down \w+( --accept-loss)?", lab.zcsmgr(3 - dead, "why", check=False).stdout), 240, 1)
     lab.type(3 - dead, f"{advice[0]} --yes")
-    test_years.continue_without(lab, admin, dead)
+    procedures.continue_without(lab, admin, dead)

@@ -4,8 +4,8 @@
 import time
 
 import pytest
-from test_zimbra import Suite, _host  # noqa: F401
 
+from support.zimbra.driver_host import Suite, _host  # noqa: F401
 from support.zimbra.tiny_zimbra_install import arrange, install, start
 
 TIMEOUT_S = 6

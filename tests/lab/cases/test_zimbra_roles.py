@@ -4,9 +4,9 @@
 import os
 
 import pytest
-from test_zimbra import Suite, _host  # noqa: F401
 
 from support.drivers.netfs_util import until
+from support.zimbra.driver_host import Suite, _host  # noqa: F401
 from support.zimbra.tiny_zimbra_install import arrange, install, kill, start
 
 

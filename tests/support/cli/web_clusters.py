@@ -3,9 +3,8 @@
 function returns the status and the event log of braavos."""
 import copy
 
-from test_cli import record, takeover
-
 from support.cli import situations
+from support.cli.answers import record, takeover
 
 Cluster = tuple[dict, list[dict]]
 

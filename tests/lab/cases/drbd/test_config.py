@@ -7,26 +7,12 @@ import signal
 from collections.abc import Callable
 
 import pytest
-from test_driver import HANDLER, dump_of, fake_tool, findings
 
+from support.drbd.configuration import FENCED_9, HANDLER, configure, dump_of, fake_tool, findings
 from support.drbd.driver import Driver, Watch
 from support.drbd.nodes import BUILD, LAB, Node, Pair, wait_for
 
 FENCED = f"disk {{ fencing resource-and-stonith; }} handlers {{ fence-peer {HANDLER}; }}"
-
-
-def configure(node: Node, common: str, own: str, adjust: bool = True) -> Driver:
-    """The resource says nothing but this; global_common.conf says the rest."""
-    hosts = "".join(f"on {other.name} {{ {other.node_id()}disk {other.image()}; "
-                    f"address {other.ip}:7788; }}\n"
-                    for other in node.pair.nodes)
-    (node.dir / "drbd.d" / "global_common.conf").write_text(
-        f"global {{ usage-count no; }}\ncommon {{\n{common}\n}}\n")
-    (node.dir / "drbd.d" / "r0.res").write_text(
-        f"resource r0 {{\n{own}\ndevice /dev/drbd0 minor 0; meta-disk internal;\n{hosts}}}\n")
-    if adjust:
-        node.adm("adjust")
-    return Driver(node)
 
 
 def test_a_right_common_section_is_enough(pair: Pair) -> None:
@@ -234,8 +220,6 @@ def test_a_switch_that_drops_large_packets_is_named_with_ipv6(pair: Pair) -> Non
 # --- DRBD 9 ---
 
 nine = pytest.mark.pair(version="9.2.16")
-FENCED_9 = f"""net {{ fencing resource-and-stonith; ping-int 1; connect-int 1; timeout 8; }}
-handlers {{ fence-peer {HANDLER}; }}"""
 
 
 @nine

@@ -11,6 +11,7 @@ import time
 import pytest
 
 from support.drbd import nodes
+from support.drbd.configuration import HANDLER, dump_of, fake_tool, findings
 from support.drbd.driver import Driver, discard
 from support.drbd.nodes import wait_for
 from support.drivers.netfs_util import Disk, write_cache
@@ -25,16 +26,6 @@ def a(pair):
 @pytest.fixture
 def b(pair):
     return Driver(pair.b)
-
-
-def fake_tool(node, name, script):
-    """A drbdsetup or drbdadm of the test's own, in a directory that comes first in PATH."""
-    directory = node.dir / "fake"
-    directory.mkdir(exist_ok=True)
-    tool = directory / name
-    tool.write_text(f"#!/bin/sh\n{script}\n")
-    tool.chmod(0o755)
-    return str(directory)
 
 
 # --- probe, start, stop, monitor ---
@@ -231,25 +222,7 @@ def test_with_drbd_9_roles_are_set_by_the_resources_name(pair, a):
 # --- validate ---
 
 
-def findings(driver, level, **more):
-    return [found["text"] for found in driver.call("validate", **more)
-            if found["finding"] == level]
-
-
-HANDLER = f'"{nodes.BUILD}/bin/zcsmgr drbd-fence-peer"'
 FENCED = "net { ping-int 2; } disk { fencing resource-and-stonith; } handlers { fence-peer " + HANDLER + "; }"
-
-
-def dump_of(node, text, version=8):
-    """A drbdadm whose dump is this, one statement a line; the rest is the real one's. The kernel tells
-    nothing of its options."""
-    lines = re.sub(r"([{};])", r"\1\n", "resource r0 { " + text + " }")
-    (node.dir / "dump").write_text(lines)
-    fake_tool(node, "drbdsetup", f'[ "$1" = show ] && exit 10; exec {nodes.LAB}/drbdsetup "$@"')
-    return fake_tool(node, "drbdadm", f"""
-[ $1 = --version ] && [ {version} = 9 ] && echo DRBD_KERNEL_VERSION_CODE=0x09020d && exit
-[ "$1 $2" = "-v dump" ] && exec cat {node.dir}/dump
-exec {nodes.LAB}/drbdadm "$@" """)
 
 
 def test_a_good_resource_is_found_good(pair, a):

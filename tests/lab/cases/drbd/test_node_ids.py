@@ -4,9 +4,8 @@
 import re
 
 import pytest
-from test_config import FENCED_9, configure
-from test_driver import findings
 
+from support.drbd.configuration import FENCED_9, configure, findings
 from support.drbd.driver import Driver
 from support.drbd.nodes import Node, Pair
 

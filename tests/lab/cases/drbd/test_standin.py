@@ -9,8 +9,9 @@ import time
 
 import pytest
 
-from support.drbd import nodes
+from support.drbd import nodes, standin_checks
 from support.drbd.nodes import wait_for
+from support.drbd.standin_checks import Events, handler, is_frozen, text, written  # noqa: F401
 
 # Writes numbered blocks past all caches and prints the number of each that is on disk.
 WRITER = r"""
@@ -22,14 +23,6 @@ for number in range(first, first + 4000):
     os.fsync(fd)
     print(number, flush=True)
 """
-
-
-def text(block):
-    return block.rstrip(b".").decode(errors="replace").strip()
-
-
-def written(node, number):
-    return text(node.block(number))
 
 
 class Writer:
@@ -609,46 +602,6 @@ def test_suspended_writes_wait_for_resume(pair):
 
 # --- fencing policies ---
 
-FENCING = "\t%s { fencing resource-and-stonith; }\n\thandlers { fence-peer %s/handler; }\n"
-
-
-class Handler:
-    """What became of the peer, as the test has it; and who asked."""
-
-    def __init__(self, pair):
-        self.dir = pair.dir
-        script = self.dir / "handler"
-        script.write_text("#!/bin/sh\n"
-                          f"echo $DRBD_RESOURCE $DRBD_PEER $DRBD_MINOR >>{self.dir}/asked-$(hostname)\n"
-                          f"while [ -e {self.dir}/silent ]; do sleep 0.05; done\n"
-                          f"exit $(cat {self.dir}/answer)\n")
-        script.chmod(0o755)
-        self.answers(1)
-        section = "net" if pair.version.startswith("9") else "disk"
-        pair.configure(extra=FENCING % (section, self.dir))
-        for node in pair.nodes:
-            node.adm("down")
-            node.adm("up")
-        pair.a.wait_state("Connected", "Secondary/Secondary", "UpToDate/UpToDate")
-
-    def answers(self, code):
-        (self.dir / "answer").write_text(str(code))
-
-    def is_silent(self, silent):
-        if silent:
-            (self.dir / "silent").touch()
-        else:
-            (self.dir / "silent").unlink()
-
-    def asked(self, node):
-        file = self.dir / f"asked-{node.name}"
-        return file.read_text().splitlines() if file.exists() else []
-
-
-@pytest.fixture
-def handler(pair):
-    return Handler(pair)
-
 
 def frozen_writer(node, number=1):
     writer = node.start("dd", "if=/dev/zero", "of=/dev/drbd0", "bs=4096", f"seek={number}",
@@ -656,10 +609,6 @@ def frozen_writer(node, number=1):
     with pytest.raises(subprocess.TimeoutExpired):
         writer.wait(timeout=1.5)
     return writer
-
-
-def is_frozen(node):
-    return "suspended:fencing" in node.adm("status").out
 
 
 def test_a_primary_that_loses_its_peer_is_frozen_until_the_handler_knows(pair, handler):
@@ -780,41 +729,15 @@ def test_after_a_boot_alone_a_copy_is_only_consistent(pair, handler):
 
 
 def test_an_outdated_copy_is_promoted_by_force_and_parted(pair, handler):
-    handler.answers(4)
-    pair.a.adm("primary")
-    pair.cut()
-    pair.a.write(1, "lost")
-    nodes.wait_for("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown")
-    pair.b.run("drbdsetup", "outdate", "0", check=True)
-    before = pair.b.generations()
-    assert pair.b.adm("primary", check=False).code == 17
-    pair.b.adm("primary", "--force")
-    assert pair.b.state()[1:] == ("Primary/Unknown", "UpToDate/Outdated")
-    assert handler.asked(pair.b) == []  # an Outdated copy has no say in what becomes of the other
-    assert not is_frozen(pair.b)
-    assert pair.b.generations()[0] != before[0]
-    pair.b.write(1, "kept")
-    pair.heal()
-    for node in pair.nodes:
-        node.wait_state("StandAlone")
-    pair.a.adm("secondary")
-    pair.a.adm("connect", "--discard-my-data")
-    pair.b.adm("connect")
-    pair.a.wait_state("Connected", dstate="UpToDate/UpToDate")
-    assert written(pair.a, 1) == "kept"
+    standin_checks.an_outdated_copy_is_promoted_by_force_and_parted(pair, handler)
 
 
 def test_force_lets_a_copy_go_alone_whatever_the_handler_says(pair, handler):
-    pair.cut()
-    nodes.wait_for("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown")
-    assert pair.b.adm("primary", check=False).code == 11
-    pair.b.adm("primary", "--force")
-    assert pair.b.state()[2] == "UpToDate/Outdated"
+    standin_checks.force_lets_a_copy_go_alone_whatever_the_handler_says(pair, handler)
 
 
 def test_force_makes_no_second_primary(pair):
-    pair.a.adm("primary")
-    assert pair.b.adm("primary", "--force", check=False).code == 11
+    standin_checks.force_makes_no_second_primary(pair)
 
 
 @pytest.mark.parametrize("leaver", ["secondary", "primary"])
@@ -831,20 +754,6 @@ def test_who_disconnects_in_order_outdates_the_secondary(pair, handler, leaver):
 
 
 # --- events ---
-
-
-class Events:
-    def __init__(self, node, *arguments):
-        self.process = node.start("drbdsetup", "events2", *arguments, stdout=subprocess.PIPE)
-        self.lines = []
-
-    def read_until(self, pattern):
-        while not re.search(pattern, self.lines[-1] if self.lines else ""):
-            line = self.process.stdout.readline()
-            assert line, f"events2 ended before '{pattern}': {self.lines}"
-            self.lines.append(line.rstrip("\n"))
-        taken, self.lines = self.lines, []
-        return taken
 
 
 DUMP = """\

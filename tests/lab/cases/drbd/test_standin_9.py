@@ -2,13 +2,11 @@
 """Where the stand-in plays DRBD 9, and that differs from 8.4."""
 
 import pytest
-from test_standin import (Events, Handler, handler,  # noqa: F401
-                          test_an_outdated_copy_is_promoted_by_force_and_parted,
-                          test_force_lets_a_copy_go_alone_whatever_the_handler_says,
-                          test_force_makes_no_second_primary)
 
+from support.drbd import standin_checks
 from support.drbd.driver import Driver
 from support.drbd.nodes import Pair
+from support.drbd.standin_checks import Events, Handler, handler  # noqa: F401
 
 pytestmark = pytest.mark.pair(version="9.2.16")
 
@@ -85,3 +83,15 @@ def test_a_connected_copy_is_outdated_until_the_next_handshake(pair: Pair) -> No
     pair.b.wait_state("Connected", "Secondary/Secondary", "UpToDate/UpToDate")
     assert Driver(pair.b).outcome("outdate") == "ok"
     assert pair.b.state()[2] == "UpToDate/UpToDate"
+
+
+def test_an_outdated_copy_is_promoted_by_force_and_parted(pair, handler):
+    standin_checks.an_outdated_copy_is_promoted_by_force_and_parted(pair, handler)
+
+
+def test_force_lets_a_copy_go_alone_whatever_the_handler_says(pair, handler):
+    standin_checks.force_lets_a_copy_go_alone_whatever_the_handler_says(pair, handler)
+
+
+def test_force_makes_no_second_primary(pair):
+    standin_checks.force_makes_no_second_primary(pair)
