@@ -6,7 +6,8 @@ import subprocess
 import time
 from typing import Optional
 
-from support.lab.watched import VIP, until
+from support.lab.watched import VIP
+from support.waiting import until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 

@@ -12,8 +12,9 @@ from dataclasses import dataclass, field
 from typing import Callable, Optional
 
 from support.lab import cluster, qnetd, shipped
-from support.lab.cluster import NAMES, read, run, until, write
+from support.lab.cluster import NAMES, read, run, write
 from support.vm import machines, pacemaker_cluster
+from support.waiting import until
 
 from managers import BY_HAND, ByHand, Stage, Zcsmgr
 from on_machines import say

@@ -8,7 +8,8 @@ import time
 
 from support.lab.cluster import read, run, write
 from support.vm import guest_agent, machines
-from support.vm.machines import NAMES, LabError, until
+from support.vm.machines import NAMES
+from support.waiting import LabError, until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 

@@ -10,7 +10,7 @@ import sys
 import tempfile
 import time
 
-from support.vm.machines import LabError, until
+from support.waiting import LabError, until
 
 import table
 from managers import Stage

@@ -7,8 +7,9 @@ import statistics
 import time
 from typing import Callable, Iterator
 
-from support.lab.cluster import BUILD, NAMES, run, until
-from support.vm.machines import MEMORY_MB, LabError
+from support.lab.cluster import BUILD, NAMES, run
+from support.vm.machines import MEMORY_MB
+from support.waiting import LabError, until
 
 from greeted import Greetings
 from large_disk import DEVICE, DIRECTORY, RESOURCE, VOLUME, LargeDisk, Options

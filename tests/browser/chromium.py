@@ -13,6 +13,8 @@ import tempfile
 import time
 from typing import Any
 
+from support.waiting import until
+
 DEADLINE_S = 60
 
 
@@ -118,11 +120,7 @@ class Browser:
         return answer["result"].get("value")
 
     def until(self, expression: str) -> None:
-        deadline = time.monotonic() + DEADLINE_S
-        while not self.evaluate(expression):
-            if time.monotonic() > deadline:
-                raise TimeoutError(f"it does not become true: {expression}")
-            time.sleep(0.05)
+        until(expression, lambda: self.evaluate(expression), DEADLINE_S, 0.05)
 
     def photograph(self, path: pathlib.Path) -> None:
         """All of the page, also what is below the window."""

@@ -17,6 +17,7 @@ from support.cli.command import DEADLINE_S
 from support.cli.crash_tests import (CHECKS, back, before, begin, crash, looks, move, network,  # noqa: F401
                                      order, taken_over, tls, verbs, with_checks)
 from support.cli.mail_server import ADDRESS, MailServer
+from support.waiting import until
 
 PROMPT = "Power off astapor? [y/N]"
 
@@ -81,13 +82,6 @@ def stage(server, network, tls, tmp_path):
     mail = MailServer(tls)
     yield Stage(server, mail, tmp_path)
     mail.close()
-
-
-def until(condition):
-    deadline = time.monotonic() + DEADLINE_S
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.02)
 
 
 # ---- counting ------------------------------------------------------------------------------------
@@ -167,7 +161,7 @@ def test_a_mail_without_its_whole_body_is_lost_although_it_was_read_before(stage
 
 def test_it_waits_for_the_queue_and_retries_only_its_own_mails(stage):
     def postfix():
-        until((stage.folder / "retried").exists)
+        until("the mail is retried", (stage.folder / "retried").exists, DEADLINE_S)
         time.sleep(4)  # a slow filter
         queue, stage.mail.queue = stage.mail.queue, None
         for data in queue:
@@ -210,7 +204,7 @@ def test_after_ctrl_c_it_removes_its_mails_once_the_service_is_back(stage, termi
     stage.server.answers(answer_with(before()))
     stage.server.answers("hold")
     screen = terminal("--socket", stage.server.path, "crash-test", "--yes", *stage.options)
-    until(lambda: "crash-test" in verbs(stage.server))
+    until("the test begins", lambda: "crash-test" in verbs(stage.server), DEADLINE_S)
     stage.mail.is_up = False
     children = subprocess.check_output(["pgrep", "-P", str(screen.process.pid)], text=True)
     for pid in children.split():
@@ -227,7 +221,7 @@ def test_after_ctrl_c_it_removes_its_mails_once_the_service_is_back(stage, termi
 def test_a_second_ctrl_c_names_the_mails_that_remain(stage, terminal):
     stage.mail.queue = []
     screen = terminal("--socket", stage.server.path, "crash-test", "--yes", *stage.options)
-    until(lambda: stage.mail.queue)
+    until("a mail is queued", lambda: stage.mail.queue, DEADLINE_S)
     os.killpg(screen.process.pid, signal.SIGINT)
     screen.expect("Ctrl-C skips")
     os.killpg(screen.process.pid, signal.SIGINT)

@@ -5,13 +5,13 @@ import re
 import shutil
 import signal
 import subprocess
-import time
 
 import pytest
 
 from support.cli.machine import require
 from support.cli.project import Project
 from support.paths import SOURCE
+from support.waiting import until
 
 GIT = "git -c user.name=test -c user.email=test@example.org"
 HANGS = "echo $$ >../pid.new; mv ../pid.new ../pid; exec sleep 200"
@@ -71,13 +71,6 @@ class Rotation(Project):
 @pytest.fixture
 def project(tmp_path):
     return Rotation(tmp_path)
-
-
-def wait_until(condition):
-    end = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < end
-        time.sleep(0.05)
 
 
 def has_ended(project):
@@ -173,18 +166,18 @@ def test_a_test_is_stopped_at_the_end_of_the_budget(project):
     output = project.run("tests/run --due 0.15")
     assert re.search(r"Stopped at the end of the budget.*\n +hangs", output)
     assert project.ran() == ["hangs"] and project.entries() == {}
-    wait_until(lambda: has_ended(project))
+    until("the test has ended", lambda: has_ended(project), 60)
 
 
 def test_an_interrupted_run_keeps_earlier_passes_and_ends_its_test(project):
     project.add("first")
     project.add("hangs", HANGS)
     with subprocess.Popen(["tests/run", "--slow"], cwd=project.top, env={"PATH": os.environ["PATH"]}) as run:
-        wait_until((project.top / "pid").exists)
+        until("the test runs", (project.top / "pid").exists, 60)
         run.send_signal(signal.SIGTERM)
         assert run.wait(60) == 143
     assert list(project.entries()) == ["first"]
-    wait_until(lambda: has_ended(project))
+    until("the test has ended", lambda: has_ended(project), 60)
 
 
 def test_the_record_names_the_commit_and_marks_a_dirty_tree(project):

@@ -5,13 +5,13 @@ import os
 import pathlib
 import signal
 import sys
-import time
 
 import pytest
 
 from support.cli import command, situations
 from support.cli.command import DEADLINE_S, FakeServer, run
 from support.cli.machine import require
+from support.waiting import until
 
 SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "drbd"; resource = {}; }} ); }}"""
@@ -74,10 +74,7 @@ class Node(FakeServer):
         return json.loads((self.folder / "drbd.json").read_text())[key]
 
     def wait_for(self, key, value):
-        deadline = time.monotonic() + DEADLINE_S
-        while self.drbd(key) != value:
-            assert time.monotonic() < deadline
-            time.sleep(0.02)
+        until(f"{key} is {value}", lambda: self.drbd(key) == value, DEADLINE_S)
 
 
 @pytest.fixture

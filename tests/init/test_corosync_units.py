@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
 from support.paths import SOURCE
+from support.waiting import until
 
 UNITS = "/etc/systemd/system"
 NODE = """totem {

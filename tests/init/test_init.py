@@ -15,7 +15,7 @@ import time
 
 import pytest
 
-from support.init.box import until
+from support.waiting import until
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD",
                                     pathlib.Path(__file__).parents[2] / "build")).resolve()
@@ -59,7 +59,7 @@ class Host:
 
     def begin(self, **arguments):
         daemon = self.start(**arguments)
-        until("it serves", lambda: self.is_served() or daemon.poll() is not None)
+        until("it serves", lambda: self.is_served() or daemon.poll() is not None, 20)
         assert daemon.poll() is None, daemon.stderr.read()
         return daemon
 
@@ -138,7 +138,7 @@ def test_it_serves_without_corosync_and_ends_when_told(host):
 
 def test_debug_starts_with_the_debug_log_on(host: Host) -> None:
     daemon = host.start("--debug")
-    until("it serves", host.is_served)
+    until("it serves", host.is_served, 20)
     host.ask(verb="status")
     daemon.terminate()
     assert "debug log is on" in daemon.communicate(timeout=20)[1]

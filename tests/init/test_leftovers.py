@@ -4,8 +4,9 @@
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
 from support.init.unit_monitor import SLEEPER, watch  # noqa: F401
+from support.waiting import until
 
 WRITER = "[Service]\nExecStart=sh -c 'exec sleep 1000 >>/srv/mail/app.db'\n"
 MOUNT = """{ type = "filesystem"; name = "mount"; device = "tmpfs"; directory = "/srv/mail";
@@ -56,7 +57,7 @@ def test_units_that_ran_before_are_stopped_before_the_mount(stack):
     assert call(stack, "mount") == ("ok", "stopped leftover resources first: web, app")
     assert stack.active("app") == stack.active("web") == "inactive"
     assert call(stack, "app") == ("ok", "")
-    until("it writes to the mount", lambda: writes_to_the_mount(stack))
+    until("it writes to the mount", lambda: writes_to_the_mount(stack), 20)
 
 
 def test_a_unit_that_is_started_during_the_mount_is_restarted(stack):
@@ -106,10 +107,10 @@ def test_a_writer_with_private_tmp_does_not_outlast_a_bind_mount(box):
     box.exec("systemctl", "start", "private", "bystander")
     for unit in ("private", "bystander"):
         until("its file is open", lambda unit=unit: "app.db" in box.exec(
-            "readlink", f"/proc/{pid_of(box, unit)}/fd/1", check=False).stdout)
+            "readlink", f"/proc/{pid_of(box, unit)}/fd/1", check=False).stdout, 20)
     outcome, text = call(box, "bind", "stop")
     assert outcome == "ok" and "private.service" in text
-    until("it has ended", lambda: box.active("private") == "inactive")
+    until("it has ended", lambda: box.active("private") == "inactive", 20)
     assert box.active("bystander") == "active"
     box.exec("systemctl", "stop", "bystander")
 
@@ -124,7 +125,7 @@ def test_a_standby_sees_a_unit_start_and_stop(box, watch):  # noqa: F811
         seen.until("ok", "hooked.service was started outside of zcsmgr: `systemctl stop 'hooked.service'`",
                    40)
         box.exec("systemctl", "stop", "hooked")
-        until("the stop is seen", lambda: seen.told and seen.told[-1][1] == "")
+        until("the stop is seen", lambda: seen.told and seen.told[-1][1] == "", 20)
         seen.told.clear()
 
 

@@ -5,9 +5,10 @@ import re
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
 from support.init.unit_monitor import SLEEPER, findings, watch  # noqa: F401
 from support.paths import SOURCE
+from support.waiting import until
 
 BELOW = ("blk-availability.service", "iscsid.service", "open-iscsi.service", "libvirtd.service")
 TARGETS = ("remote-fs.target", "resource-agents-deps.target")
@@ -39,14 +40,14 @@ def test_a_reboot_takes_nothing_away_before_the_handover(box, watch):  # noqa: F
     assert box.outcome("start") == ("ok", "")
     for _ in range(2):  # the second is that of a new daemon
         watch(box).close()
-        until("it is ordered", lambda: box.active(link) == "active")
+        until("it is ordered", lambda: box.active(link) == "active", 20)
     box.exec("systemctl", "daemon-reload")
     box.exec("systemctl", "--no-block", "start", "poweroff.target")
-    until("systemd stops what it may", lambda: box.active("bystander") == "inactive")
+    until("systemd stops what it may", lambda: box.active("bystander") == "inactive", 20)
     assert {box.active(name) for name in ("mail@main", "helper", *BELOW, *TARGETS)} == {"active"}
     assert box.outcome("stop") == ("ok", "")
     assert box.exec("cat", "/run/order").stdout.split() == ["helper", "mail"]
-    until("the order is removed", lambda: box.active(link) == "inactive")
+    until("the order is removed", lambda: box.active(link) == "inactive", 20)
 
 
 def test_orders_of_the_administrator_cause_neither_cycle_nor_deadlock(box, watch):  # noqa: F811
@@ -60,5 +61,5 @@ def test_orders_of_the_administrator_cause_neither_cycle_nor_deadlock(box, watch
     assert "late.service is ordered after zcsmgr.service" in findings(box, "warning")
     box.configure("early")
     box.exec("systemctl", "--no-block", "stop", "zcsmgr")
-    until("the daemon is stopping", lambda: box.active("zcsmgr") == "deactivating")
+    until("the daemon is stopping", lambda: box.active("zcsmgr") == "deactivating", 20)
     assert box.outcome("stop", "--timeout", "20") == ("ok", "")

@@ -6,8 +6,9 @@ import subprocess
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
 from support.init.unit_monitor import SLEEPER, box, watch  # noqa: F401
+from support.waiting import until
 
 
 def runs(system: Box, pid_file: str) -> bool:
@@ -41,7 +42,7 @@ def test_processes_that_a_unit_leaves_are_ended(box):  # noqa: F811
     box.unit("sloppy.service", "[Service]\nExecStart=sh /root/sloppy\nKillMode=process\n")
     box.configure("sloppy")
     assert box.outcome("start") == ("ok", "")
-    until("it has a child", lambda: runs(box, "/run/child.pid"))
+    until("it has a child", lambda: runs(box, "/run/child.pid"), 20)
     box.exec("systemctl", "stop", "sloppy")
     box.exec("systemctl", "daemon-reload")
     outcome, text = box.outcome("probe")
@@ -56,7 +57,7 @@ def test_a_process_that_systemd_may_not_kill_is_killed(box):  # noqa: F811
     box.unit("deaf.service", "[Service]\nExecStart=sh /root/deaf\nSendSIGKILL=no\nTimeoutStopSec=100ms\n")
     box.configure("deaf")
     assert box.outcome("start") == ("ok", "")
-    until("it ignores SIGTERM", lambda: runs(box, "/run/deaf.pid"))
+    until("it ignores SIGTERM", lambda: runs(box, "/run/deaf.pid"), 20)
     assert box.outcome("stop", "--timeout", "12") == ("ok", "the unit did not stop in time and was killed")
     assert not runs(box, "/run/deaf.pid")
 
@@ -66,7 +67,7 @@ def test_a_start_by_somebody_else_does_not_cancel_the_stop(box):  # noqa: F811
     box.configure("wanted")
     assert box.outcome("start") == ("ok", "")
     with subprocess.Popen(box.driver_command("stop"), stdout=subprocess.PIPE) as stop:
-        until("it is stopping", lambda: box.active("wanted") == "deactivating")
+        until("it is stopping", lambda: box.active("wanted") == "deactivating", 20)
         box.exec("systemctl", "--no-block", "start", "wanted")
         box.exec("touch", "/run/go")
         assert json.loads(stop.stdout.read()) == {"resource": "systemd", "outcome": "ok", "text": ""}

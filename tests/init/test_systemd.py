@@ -8,9 +8,10 @@ import time
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
 from support.init.unit_monitor import SLEEPER, box, findings, watch  # noqa: F401
 from support.paths import SOURCE
+from support.waiting import until
 
 
 @pytest.mark.parametrize("unit", ["plain.service", "of@one-main.service", r"with\x2ddash.service"])
@@ -81,7 +82,7 @@ def test_what_systemd_restarts_is_no_failure_unless_it_dies_again_and_again(box,
     seen.until("ok", "phoenix.service is activating (auto-restart)")
     assert box.outcome("probe") == ("up", "")
     seen.until("ok", "")
-    until("it is back", lambda: box.active("phoenix.service") == "active")
+    until("it is back", lambda: box.active("phoenix.service") == "active", 20)
     box.kill("phoenix.service")
     seen.until("gone", "phoenix.service keeps exiting, and systemd keeps restarting it")
     assert box.outcome("stop") == ("ok", "")
@@ -96,9 +97,9 @@ def test_a_restart_and_a_reload_by_hand_are_no_failure(box, watch):
     box.exec("systemctl", "restart", "handy.service")
     assert {verdict for verdict, _, _ in seen.told} == {"ok"}
     box.exec("systemctl", "stop", "handy.service")
-    until("it waits", lambda: "waiting for it to be started again" in seen.told[-1][1])
+    until("it waits", lambda: "waiting for it to be started again" in seen.told[-1][1], 20)
     box.exec("systemctl", "start", "handy.service")
-    until("it is back", lambda: seen.told[-1][1] == "")
+    until("it is back", lambda: seen.told[-1][1] == "", 20)
     assert {verdict for verdict, _, _ in seen.told} == {"ok"}
     box.kill("handy.service", signal.SIGTERM)  # systemd calls that a success, too
     seen.until("gone", "handy.service is inactive (dead)")

@@ -6,7 +6,8 @@ import re
 
 import pytest
 
-from support.init.box import BUILD, Box, until
+from support.init.box import BUILD, Box
+from support.waiting import until
 
 PACKAGING = pathlib.Path(__file__).resolve().parents[2] / "packaging"
 ASK = """import urllib.request
@@ -36,9 +37,9 @@ def box(tmp_path_factory):
 def test_the_unit_serves_the_page_and_can_do_little_else(box):
     box.exec("mount", "-t", "tmpfs", "disk", "/srv/disk")
     box.exec("systemctl", "start", "zcsmgr-web")
-    page = until("the page is there", lambda: box.exec("/usr/bin/python3", "-c", ASK, check=False).stdout)
+    page = until("the page is there", lambda: box.exec("/usr/bin/python3", "-c", ASK, check=False).stdout, 20)
     until("the daemon answers it", lambda: "this node is not connected to corosync" in
-          box.exec("/usr/bin/python3", "-c", ASK).stdout)
+          box.exec("/usr/bin/python3", "-c", ASK).stdout, 20)
     assert page.startswith("<!DOCTYPE html>")
     pid = box.exec("systemctl", "show", "--value", "--property=MainPID", "zcsmgr-web").stdout.strip()
     status = box.exec("cat", f"/proc/{pid}/status").stdout
@@ -58,4 +59,4 @@ def test_options_come_from_its_file(box):
     box.exec("systemctl", "start", "zcsmgr-web")
     ask = ASK.replace("7632", "7633")
     until("it asks for a password", lambda: "401" in
-          box.exec("sh", "-c", 'python3 -c "$1" 2>&1 || true', "sh", ask).stdout)
+          box.exec("sh", "-c", 'python3 -c "$1" 2>&1 || true', "sh", ask).stdout, 20)

@@ -12,9 +12,10 @@ import time
 from support.lab.cluster import BOARD_S, BUILD, Cluster
 from support.lab.faults import SESSION_S
 from support.lab.shipped import RECOMMENDED
-from support.lab.watched import NAMES, VIP, Auditor, LabError
+from support.lab.watched import NAMES, VIP, Auditor
 from support.lab.witness import Witness
 from support.vm.machines import Machines
+from support.waiting import LabError
 
 BASE = os.environ["ZCSMGR_LAB"] = "/tmp/zcsmgr-demo"
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))

@@ -6,7 +6,8 @@ import json
 import pytest
 
 from support.lab.stage import audited, counted, reset
-from support.lab.watched import NAMES, until
+from support.lab.watched import NAMES
+from support.waiting import until
 
 LOST = 7  # mails that only braavos has
 

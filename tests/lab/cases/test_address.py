@@ -9,9 +9,10 @@ import pytest
 
 from support.drivers import netfs_util
 from support.drivers.lan import IP4, IP6, _lan, driver  # noqa: F401
-from support.drivers.netfs_util import Driver, addresses_of, mac_of, neighbour, reaches, until
+from support.drivers.netfs_util import Driver, addresses_of, mac_of, neighbour, reaches
 from support.lab import obstacles
 from support.manual import advice
+from support.waiting import until
 
 HELPER = netfs_util.IN_NAMESPACE
 
@@ -148,7 +149,7 @@ def test_neighbours_learn_of_a_takeover_at_once(lan, address):
     assert neighbour(client, IP4) == mac_of(old)
     lan.unplug("b")
     assert address.outcome("start", "--peer-fenced")[0] == "ok"
-    until(lambda: neighbour(client, IP4) == mac_of(new), "the client's cache", 0.3)
+    until("the client's cache", lambda: neighbour(client, IP4) == mac_of(new), 0.3)
 
 
 def test_a_watch_announces_in_both_forms_again_and_again(lan, address):
@@ -195,7 +196,7 @@ def test_a_watch_sees_the_carrier_go_and_come_and_announces_again(lan, address):
     listener = helper(lan.hosts["client"], "sniff", "eth0")
     lan.plug("a")
     watch.expect("ok", 2)
-    until(lambda: IP4 in listener.stdout.readline(), "an announcement")
+    until("an announcement", lambda: IP4 in listener.stdout.readline(), 5)
 
 
 def test_a_watch_sees_the_interface_switched_off_and_vanish(lan, address):
@@ -207,8 +208,9 @@ def test_a_watch_sees_the_interface_switched_off_and_vanish(lan, address):
     watch.expect("ok", 1, text="ip link set eth0 up")
     node.run("ip", "link", "set", "eth0", "up")
     watch.expect("ok", 2)
-    until(lambda: "10.77.0.0/24 dev eth0 proto static scope link src 10.77.0.100 metric 40000"
-          in node.run("ip", "route"), "the route, which the kernel had dropped")
+    until("the route, which the kernel had dropped",
+          lambda: "10.77.0.0/24 dev eth0 proto static scope link src 10.77.0.100 metric 40000"
+          in node.run("ip", "route"), 5)
     node.run("ip", "link", "del", "eth0")
     assert "is restored when it returns" in watch.expect("ok", 1, text="interface eth0 does not exist")[1]
     assert address.outcome("probe") == ("down", "")
@@ -232,7 +234,7 @@ s.send(b"\\xff" * 6 + mac + bytes.fromhex("08060001080006040001") + mac + ip + b
 """)
     _, text = watch.expect("ok", text="also claims")
     assert mac_of(other) in text
-    until(lambda: neighbour(client, IP4) == mac_of(node), "the client's cache", 3)
+    until("the client's cache", lambda: neighbour(client, IP4) == mac_of(node), 3)
 
 
 @pytest.mark.parametrize("ip", (IP4, IP6))
@@ -241,12 +243,12 @@ def test_a_watch_finds_who_was_given_the_address_by_hand(lan, address, address6,
     assert driver_.outcome("start")[0] == "ok"
     watch = driver_.watch()
     watch.expect("ok")
-    until(lambda: reaches(lan.hosts["client"], ip), "the address")
+    until("the address", lambda: reaches(lan.hosts["client"], ip), 5)
     other.run("ip", "addr", "add", f"{ip}/{24 if ip == IP4 else 64}", "dev", "eth0", "nodad")
     _, text = watch.expect("ok", 7, text="also claims")
     assert mac_of(other) in text
     other.run("ip", "addr", "del", f"{ip}/{24 if ip == IP4 else 64}", "dev", "eth0")
-    until(lambda: neighbour(lan.hosts["client"], ip) == mac_of(lan.hosts["a"]), "the cache", 7)
+    until("the cache", lambda: neighbour(lan.hosts["client"], ip) == mac_of(lan.hosts["a"]), 7)
 
 
 def leaves_from(host, target):
@@ -269,7 +271,7 @@ def test_connections_to_the_outside_leave_from_it(lan, tmp_path):
     watch = source.watch()
     watch.expect("ok")
     node.run("ip", "route", "replace", "default", "via", "10.77.0.2")
-    until(lambda: "via 10.77.0.2" in node.run("ip", "route", "get", "192.0.2.1"), "the new one")
+    until("the new one", lambda: "via 10.77.0.2" in node.run("ip", "route", "get", "192.0.2.1"), 5)
     watch.process.kill()
     node.run("ip", "route", "replace", "default", "via", "10.77.0.9")
     assert source.outcome("stop") == ("ok", "")
@@ -310,10 +312,10 @@ def test_one_gateway_more_is_followed(lan, tmp_path):
     watch = source.watch()
     watch.expect("ok")
     node.run("ip", "route", "replace", "default", *WAYS["several"])
-    until(lambda: node.run("ip", "route", "show", "0.0.0.0/1").count("nexthop") == 2, "both")
+    until("both", lambda: node.run("ip", "route", "show", "0.0.0.0/1").count("nexthop") == 2, 5)
     assert leaves_from(node, "192.0.2.1") == IP4
     node.run("ip", "route", "del", "default")
-    until(lambda: not node.run("ip", "route", "show", "0.0.0.0/1"), "none")
+    until("none", lambda: not node.run("ip", "route", "show", "0.0.0.0/1"), 5)
 
 
 def test_check_says_why_they_cannot(lan, tmp_path):
@@ -357,11 +359,11 @@ def test_a_busy_network_does_not_wake_an_idle_watch(lan, address):
     begun = time.monotonic()
     watch.expect("ok")
     # The burst of announcements ends after 5 s, a sign of life comes every 10 s.
-    until(lambda: time.monotonic() - begun > 6, "the end of the burst", 7)
+    until("the end of the burst", lambda: time.monotonic() - begun > 6, 7)
     before = watch.wakeups()
     client.run(sys.executable, HELPER, "seek", "10.77.0")
     assert reaches(client, IP4)
-    until(lambda: time.monotonic() - begun > 12, "the measurement's end", 7)
+    until("the measurement's end", lambda: time.monotonic() - begun > 12, 7)
     assert watch.wakeups() - before <= 3
 
 
@@ -375,7 +377,7 @@ def test_without_a_carrier_it_starts_says_so_and_serves_when_there_is_one(lan, a
     watch.expect("ok", text="no carrier")
     lan.plug("a")
     watch.expect("ok", 2)
-    until(lambda: reaches(lan.hosts["client"], IP4), "the address")
+    until("the address", lambda: reaches(lan.hosts["client"], IP4), 5)
 
 
 def test_a_carrier_that_comes_late_is_waited_for(lan, address):
@@ -405,7 +407,7 @@ def test_an_interface_that_is_renamed_keeps_it(lan, address):
     node = lan.hosts["a"]
     assert address.outcome("start") == ("ok", "")
     node.run("sh", "-ec", "ip link set eth0 down; ip link set eth0 name ens3; ip link set ens3 up")
-    until(lambda: address.outcome("monitor")[1].startswith(f"VIP {IP4} is on ens3"), "it is told")
+    until("it is told", lambda: address.outcome("monitor")[1].startswith(f"VIP {IP4} is on ens3"), 5)
     assert address.outcome("monitor")[0] == "ok"
     assert address.outcome("probe")[0] == "up"
     assert address.outcome("stop") == ("ok", "")
@@ -465,7 +467,7 @@ def test_ipv6_what_failed_detection_is_replaced(lan, address6):
     node, other = lan.hosts["a"], lan.hosts["b"]
     other.run("ip", "addr", "add", f"{IP6}/64", "dev", "eth0", "nodad")
     node.run("ip", "addr", "add", f"{IP6}/64", "dev", "eth0")
-    until(lambda: addresses_of(node)[IP6].get("dadfailed"), "the kernel's detection")
+    until("the kernel's detection", lambda: addresses_of(node)[IP6].get("dadfailed"), 5)
     assert address6.outcome("probe")[0] == "partial"
     assert address6.outcome("monitor")[0] == "failed"
     other.run("ip", "addr", "del", f"{IP6}/64", "dev", "eth0")
@@ -482,7 +484,7 @@ def test_ipv6_neighbours_learn_of_a_takeover_at_once(lan, address6):
     begun = time.monotonic()
     assert address6.outcome("start", "--peer-fenced")[0] == "ok"
     assert time.monotonic() - begun < 0.5, "no duplicate detection"
-    until(lambda: neighbour(client, IP6) == mac_of(new), "the client's cache", 0.3)
+    until("the client's cache", lambda: neighbour(client, IP6) == mac_of(new), 0.3)
 
 
 def test_ipv6_a_watch_sees_the_address_go(lan, address6):
@@ -505,7 +507,7 @@ def test_ipv6_a_watch_defends_the_address(lan, address6):
     other.run("ip", "link", "set", "eth0", "address", "02:00:00:00:00:bb")
     _, text = watch.expect("ok", text="also claims")
     assert "02:00:00:00:00:bb" in text
-    until(lambda: neighbour(client, IP6) == mac_of(node), "the client's cache", 3)
+    until("the client's cache", lambda: neighbour(client, IP6) == mac_of(node), 3)
 
 
 # ---- a switch that answers for the VIP ----------------------------------------------------------
@@ -519,7 +521,7 @@ def test_a_switch_that_remembers_the_peer_blocks_no_start(lan, tmp_path, address
             outcome, text = address.outcome(function)
             assert outcome == "foreign" and peer_mac in text
             assert address.outcome(function, "--peer-macs", f"02:00:00:00:00:01 {peer_mac}") == ("ok", "")
-        until(lambda: mac_of(lan.hosts["a"]) in lan.switch.run("ip", "neigh", "show", IP4), "the cache")
+        until("the cache", lambda: mac_of(lan.hosts["a"]) in lan.switch.run("ip", "neigh", "show", IP4), 5)
         assert reaches(lan.hosts["client"], IP4)
         with pytest.raises(AssertionError, match="no ok 'also claims'"):
             address.watch().expect("ok", 0.7, text="also claims")  # it probes at once

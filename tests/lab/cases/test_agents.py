@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from support.lab.cluster import until
 from support.lab.daemons import file  # noqa: F401
 from support.lab.reloading import reloaded
+from support.waiting import until
 
 LAB = {"mode": "fencing", "token": 1000}
 

@@ -3,8 +3,8 @@
 
 import pytest
 
-from support.lab.cluster import until
 from support.lab.telling import telling
+from support.waiting import until
 
 LAB = {"nodes": 3, "mode": "fencing"}
 

@@ -10,7 +10,8 @@ import time
 
 import pytest
 
-from support.lab.corosync_nodes import DEADLINE_S, QUORUM, Nodes, child_of, wait_until
+from support.lab.corosync_nodes import DEADLINE_S, QUORUM, Nodes, child_of
+from support.waiting import until
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[3] / "build"))
 PROBE = os.environ.get("CLUSTER_PROBE", str(BUILD / "bin" / "cluster_probe"))
@@ -116,8 +117,8 @@ def pair(nodes):
         else:
             node.start()
     for node in nodes.all:
-        wait_until(lambda n=node: "Nodes:            2" in n.quorum_status(),
-                   f"both nodes on {node.name}")
+        until(f"both nodes on {node.name}",
+              lambda n=node: "Nodes:            2" in n.quorum_status(), DEADLINE_S)
     return nodes.all
 
 
@@ -282,7 +283,7 @@ def test_many_restarts_leave_no_files_open(probes):
         second.node.start()
         second.expect("connected", since)
     # The poll of votes and links has a handle of its own, for as long as a new Corosync makes it wait.
-    wait_until(lambda: second.files() <= before, "the end of old handles")
+    until("the end of old handles", lambda: second.files() <= before, DEADLINE_S)
 
 
 # ---- partition, freeze -------------------------------------------------------------------------
@@ -316,14 +317,14 @@ def test_a_frozen_corosync_does_not_stop_the_loop(probes):
     second.gap()
     for number in range(2000):
         second.order(f"send {number}")
-    wait_until(lambda: len(second.of("sent")) == 2000, "the answers to the orders", 10)
+    until("the answers to the orders", lambda: len(second.of("sent")) == 2000, 10)
     time.sleep(1)
     assert second.gap() < STILL_MS
     taken = [str(number) for number, one in enumerate(second.of("sent")) if one["taken"]]
     assert {one["error"] for one in second.of("sent")} == {0, errno.ENOBUFS}
     # It thaws: all that was taken comes, in order.
     second.node.signal("CONT")
-    wait_until(lambda: len(second.of("message")) == len(taken), "the messages taken")
+    until("the messages taken", lambda: len(second.of("message")) == len(taken), DEADLINE_S)
     assert [one["text"] for one in second.of("message")] == taken
 
 
@@ -368,7 +369,7 @@ def test_a_burst_is_taken_in_order_or_refused(probes):
     assert sent["taken"] >= 256
     assert sent["error"] == (errno.ENOBUFS if sent["refused"] else 0)
     for one in probes:
-        wait_until(lambda o=one: len(o.of("message")) >= sent["taken"], "the messages taken")
+        until("the messages taken", lambda o=one: len(o.of("message")) >= sent["taken"], DEADLINE_S)
         numbers = [int(message["text"]) for message in one.of("message")]
         assert len(numbers) == sent["taken"]
         assert numbers == sorted(set(numbers))
@@ -380,7 +381,7 @@ def test_twenty_thousand_messages_arrive_in_order(probes):
     first.order("stream 20000")
     first.expect("sent", taken=20000, timeout=120)
     for one in probes:
-        wait_until(lambda o=one: len(o.of("message")) >= 20000, "the messages", 120)
+        until("the messages", lambda o=one: len(o.of("message")) >= 20000, 120)
         assert [int(message["text"]) for message in one.of("message")] == list(range(20000))
     assert first.gap() < STILL_MS
 
@@ -433,7 +434,7 @@ def test_without_a_quorum_provider_it_is_refused_with_the_cure(pair, probe):
     node.configure(quorum="")
     node.run("corosync")
     one = probe(node)
-    wait_until(lambda: "corosync_votequorum" in one.log.read_text(), "the cure", 10)
+    until("the cure", lambda: "corosync_votequorum" in one.log.read_text(), 10)
     told = one.log.read_text()
     time.sleep(1.2)
     assert one.log.read_text() == told  # once

@@ -3,9 +3,10 @@
 
 import pytest
 
-from support.lab.cluster import NAMES, Cluster, until, write
+from support.lab.cluster import NAMES, Cluster, write
 from support.lab.daemons import FILE, file, restart  # noqa: F401
 from support.lab.reloading import distribute
+from support.waiting import until
 
 TAKEN = "172.17.18.10"  # by the client
 

@@ -5,7 +5,7 @@ import signal
 
 import pytest
 
-from support.lab.cluster import until
+from support.waiting import until
 
 
 def stop(lab, node, how):

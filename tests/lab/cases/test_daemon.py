@@ -3,7 +3,7 @@
 
 import signal
 
-from support.lab.cluster import until
+from support.waiting import until
 
 
 def untouched(lab, before):

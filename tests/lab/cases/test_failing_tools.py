@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A tool that keeps failing is shown with its last message, on both nodes, until it works again."""
 
-from support.lab.cluster import Cluster, until
+from support.lab.cluster import Cluster
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 RESOURCE_FILE = "/etc/drbd.d/optzimbra.res"

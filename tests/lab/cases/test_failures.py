@@ -5,8 +5,8 @@ import subprocess
 
 import pytest
 
-from support.lab.cluster import until
 from support.lab.shadowing import shadow, unshadow
+from support.waiting import until
 
 
 class Promotion:

@@ -4,8 +4,9 @@
 import os
 import re
 
-from support.lab.cluster import until, write
+from support.lab.cluster import write
 from support.lab.reloading import reloaded
+from support.waiting import until
 
 # A silent BMC holds its agent for longer than any test waits.
 LAB = {"mode": "fencing", "token": 1000, "pdus": True, "silent_s": 0, "agent_timeout": 600}

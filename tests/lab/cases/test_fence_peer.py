@@ -7,9 +7,10 @@ import os
 import signal
 import time
 
-from support.lab.cluster import NAMES, read, until, write
+from support.lab.cluster import NAMES, read, write
 from support.lab.daemons import restart_daemon
 from support.lab.reloading import exchange_heartbeats
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 ANSWER_S = 20  # after which the handler gives up

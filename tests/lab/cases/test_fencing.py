@@ -7,9 +7,10 @@ import signal
 import subprocess
 import time
 
-from support.lab.cluster import NAMES, until
+from support.lab.cluster import NAMES
 from support.lab.reloading import reloaded
 from support.lab.shadowing import shadow
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 KNOWN_S = 4  # from then on a dead node is not taken for alive; corosync itself needs 6.6 s

@@ -10,8 +10,9 @@ import textwrap
 import pytest
 
 from support.lab import shipped
-from support.lab.cluster import PROGRAMS, Cluster, read, until, write
+from support.lab.cluster import PROGRAMS, Cluster, read, write
 from support.manual import manual
+from support.waiting import until
 
 LAB = {**shipped.RECOMMENDED, "board_s": 0.2}
 RECIPE = manual.section("networks", "requirements.md").partition("### A provider's floating IP")[2]

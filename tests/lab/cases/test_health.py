@@ -3,8 +3,9 @@
 
 import re
 
-from support.lab.cluster import Cluster, require_programs, until
+from support.lab.cluster import Cluster, require_programs
 from support.lab.daemons import file  # noqa: F401
+from support.waiting import until
 
 WEB = """{ type = "ocf"; name = "web"; agent = "ocf:heartbeat:anything";
       start_timeout = 60; stop_timeout = 15;

@@ -8,9 +8,10 @@ import subprocess
 
 import pytest
 
-from support.lab.cluster import NAMES, read, until
+from support.lab.cluster import NAMES, read
 from support.lab.daemons import restart
 from support.lab.shadowing import shadow, unshadow
+from support.waiting import until
 
 LAB = {"old": [2]}
 V1 = "/sys/fs/cgroup/systemd/zcsmgr-lab"

@@ -7,7 +7,7 @@ import re
 import signal
 import time
 
-from support.lab.cluster import until
+from support.waiting import until
 
 LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 8, "drbd": "9.2.16"}
 

@@ -3,8 +3,9 @@
 
 import pytest
 
-from support.lab.cluster import Cluster, LabError
+from support.lab.cluster import Cluster
 from support.lab.stage import reset
+from support.waiting import LabError
 
 IP = "172.17.18.190/24"
 

@@ -7,8 +7,8 @@ import pytest
 from support.hypervisors.guests import HOSTS
 from support.hypervisors.libvirt_hosts import LibvirtHosts
 from support.lab import shipped
-from support.lab.cluster import until
 from support.lab.reloading import exchange_heartbeats, reloaded
+from support.waiting import until
 
 LAB = shipped.PAIR
 

@@ -12,9 +12,10 @@ from collections.abc import Iterator
 import pytest
 
 from support.lab import shipped
-from support.lab.cluster import NAMES, Cluster, until, write
+from support.lab.cluster import NAMES, Cluster, write
 from support.lab.log_faults import full_var_log, reported_log, stalled_logger
 from support.lab.witness import Witness
+from support.waiting import until
 
 LAB = {**shipped.RECOMMENDED, "board_s": 0.2}
 BOOT = """#!/bin/bash -e

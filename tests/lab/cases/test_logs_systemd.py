@@ -13,11 +13,12 @@ import pytest
 
 from support.lab import shipped
 from support.lab.by_hand import ssh_to, type_on
-from support.lab.cluster import until, write
+from support.lab.cluster import write
 from support.lab.log_faults import full_var_log, reported_log, stalled_logger
 from support.lab.stage import audited
 from support.lab.systemd_cluster import DATABASE, MAIL, SystemdCluster, is_debian_12
 from support.lab.users import Users
+from support.waiting import until
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 

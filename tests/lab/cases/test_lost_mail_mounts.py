@@ -9,7 +9,8 @@ import time
 
 import pytest
 
-from support.drivers.netfs_util import command, until
+from support.drivers.netfs_util import command
+from support.waiting import until
 
 HELPER = pathlib.Path(__file__).parents[3] / "zcsmgr" / "helpers" / "lost_mail" / "main.py"
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
@@ -34,7 +35,7 @@ def examine(folder, disk, fstype="ext4", **scripts):
     done = subprocess.run([sys.executable, "-EsB", HELPER, "r0", folder / "root", folder / "list", "0",
                            str(deadline_ms), disk, fstype, "/opt/zimbra"],
                           env={"PATH": f"{folder}:{PATH}"}, capture_output=True, text=True, timeout=120)
-    until(lambda: not command("losetup", "--associated", disk), "the loop device is gone", 30)
+    until("the loop device is gone", lambda: not command("losetup", "--associated", disk), 30)
     assert disk.read_bytes() == before
     assert str(folder / "root") not in pathlib.Path("/proc/self/mountinfo").read_text()
     return done

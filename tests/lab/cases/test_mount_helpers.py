@@ -12,9 +12,10 @@ from typing import Iterator, List, Tuple
 import pytest
 
 from support.drivers.mount_stacks import Stack
-from support.drivers.netfs_util import results, until
+from support.drivers.netfs_util import results
 from support.lab.cgroups import cgroup_root, pids_in, write_now
 from support.paths import PROGRAMS
+from support.waiting import until
 
 SOURCE = "backup@nas:/srv"
 
@@ -53,7 +54,7 @@ class Node(Stack):
     def close(self) -> None:
         write_now(str(self.cgroup / "cgroup.kill"), "1")
         self.host.close()
-        until(lambda: "populated 0" in (self.cgroup / "cgroup.events").read_text(), "all have exited", 30)
+        until("all have exited", lambda: "populated 0" in (self.cgroup / "cgroup.events").read_text(), 30)
         for path in [*filter(Path.is_dir, self.cgroup.iterdir()), self.cgroup]:
             path.rmdir()
 
@@ -108,7 +109,7 @@ def test_a_crashed_server_fails_the_monitor_and_is_restarted(node: Node) -> None
     with_fuse(node)
     assert node.operate("start") == ("ok", "")
     os.kill(*node.pids(), signal.SIGKILL)
-    until(lambda: not node.pids(), "it has exited", 30)
+    until("it has exited", lambda: not node.pids(), 30)
     verdict, text = node.operate("monitor")
     assert verdict == "failed" and text.endswith("its FUSE process has exited or lost the server")
     for function in ("stop", "start", "monitor"):
@@ -133,7 +134,7 @@ def test_a_helper_cannot_mount_after_its_start_has_failed(node: Node) -> None:
     node.add("backup", SOURCE, node.directory, "fuse.test")
     outcome, text = node.operate("start")
     assert outcome == "failed" and "the mount table does not list it" in text
-    until(lambda: not node.pids(), "it is killed", 30)
+    until("it is killed", lambda: not node.pids(), 30)
 
 
 def test_a_mount_whose_helper_failed_is_not_left_behind(node: Node) -> None:

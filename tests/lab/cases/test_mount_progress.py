@@ -7,9 +7,9 @@ import time
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.drivers.place import Place
 from support.drivers.slow_disk import SlowDisk
+from support.waiting import until
 
 TIMEOUT_S = 3
 SCALED = ("--timeout", str(TIMEOUT_S), "--extend")
@@ -73,7 +73,7 @@ def test_a_killed_user_may_finish_its_fsync(slow):
     driver = slow.up()
     dirty(slow, 6)
     user = slow.host.start("sync", "--file-system", f"{slow.directory}/export")
-    until(lambda: slow.disk.in_flight() > 0, "the write-back begins")
+    until("the write-back begins", lambda: slow.disk.in_flight() > 0, 5)
     _, result, seconds = timed(driver, "stop", *SCALED)
     assert result["outcome"] == "ok" and seconds > TIMEOUT_S and user.wait() < 0
 

@@ -8,8 +8,9 @@ import time
 
 import pytest
 
-from support.drivers.netfs_util import command, until
+from support.drivers.netfs_util import command
 from support.drivers.place import _ext4, _place  # noqa: F401
+from support.waiting import until
 
 
 def ended(process, name="python3", user="root"):
@@ -59,7 +60,7 @@ def test_a_program_that_runs_from_there_is_asked_to_end(ext4):
     driver = ext4.up()
     ext4.host.run("cp", "/bin/sleep", f"{ext4.directory}/sleep")
     holder = ext4.host.start(f"{ext4.directory}/sleep", "1000")
-    until(lambda: os.path.basename(os.readlink(f"/proc/{holder.pid}/exe")) == "sleep", "it runs")
+    until("it runs", lambda: os.path.basename(os.readlink(f"/proc/{holder.pid}/exe")) == "sleep", 5)
     assert stop(driver) == ("ok", ended(holder, "sleep"))
     assert holder.wait(1) == -15
 
@@ -142,7 +143,7 @@ def test_corosync_is_never_killed_but_named(ext4):
     driver = ext4.up()
     os.symlink("/bin/sleep", f"{ext4.folder}/corosync")
     corosync = ext4.host.start("sh", "-c", f"cd {ext4.directory}; exec {ext4.folder}/corosync 1000")
-    until(lambda: is_called(corosync, "corosync"), "exec")
+    until("exec", lambda: is_called(corosync, "corosync"), 5)
     outcome, text = stop(driver, most=12)
     assert outcome == "busy"
     assert f"corosync ({corosync.pid}: current directory; never killed)" in text
@@ -157,7 +158,7 @@ def test_a_user_who_calls_his_program_corosync_is_not_spared(ext4):
     user = "setpriv --reuid=65534 --regid=65534 --clear-groups"
     holder = ext4.host.start("sh", "-c",
                              f"cd {ext4.directory}; exec {user} ./corosync-mine 1000")
-    until(lambda: is_called(holder, "corosync-mine"), "exec")
+    until("exec", lambda: is_called(holder, "corosync-mine"), 5)
     assert stop(driver) == ("ok", ended(holder, "corosync-mine", "nobody"))
     assert holder.wait(1) == -15
 
@@ -197,7 +198,7 @@ def test_a_dead_server_below_holds_nothing_up(ext4):
     ext4.host.run("mkdir", f"{ext4.directory}/nas")
     ext4.hold("dead_server", f"{ext4.directory}/nas")
     waiting = ext4.host.start("ls", f"{ext4.directory}/nas")
-    until(lambda: "fuse" in read(waiting, "wchan"), "it waits")
+    until("it waits", lambda: "fuse" in read(waiting, "wchan"), 5)
     assert stop(driver) == (
         "ok", f"also removed (restore manually): nas:/backup on {ext4.directory}/nas")
     assert ext4.disk.is_free()
@@ -264,7 +265,7 @@ def test_it_is_unmounted_in_a_mount_namespace_without_a_process(ext4, kept):
         container.kill()
         container.wait()
         return done
-    until(keep, "a namespace is kept", 30)
+    until("a namespace is kept", keep, 30)
     assert stop(driver)[0] == "ok"
     assert ext4.disk.is_free()
     if kept == "mount":
@@ -334,7 +335,7 @@ def test_a_loop_device_on_its_disk_is_detached(ext4):
     assert loops_on(ext4.disk) == [loop]
     assert driver.outcome("stop") == ("ok", f"also removed (restore manually): loop device {loop}")
     # The kernel detaches at the last close, and each listing of loop devices opens all of them.
-    until(lambda: not loops_on(ext4.disk), "the loop device is detached")
+    until("the loop device is detached", lambda: not loops_on(ext4.disk), 5)
 
 
 def test_a_swap_file_on_it_is_named(ext4):

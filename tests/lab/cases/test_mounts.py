@@ -8,8 +8,9 @@ import time
 import pytest
 
 from support.drivers.mount_stacks import NAS, _nas, _stack  # noqa: F401
-from support.drivers.netfs_util import Disk, command, until
+from support.drivers.netfs_util import Disk, command
 from support.manual import advice
+from support.waiting import until
 
 
 @pytest.fixture(name="btrfs")
@@ -27,7 +28,7 @@ def _btrfs(stack):
     stack.disk = disk
     yield stack
     stack.host.close()
-    until(disk.is_free, "the disk is free")
+    until("the disk is free", disk.is_free, 5)
     disk.close()
 
 
@@ -180,7 +181,7 @@ def test_it_is_mounted_again_when_that_is_possible(nas):
     watch = nas.watch("backup")
     watch.expect("ok")
     nas.host.run("umount", nas.directory)
-    until(lambda: nas.mounted(nas.directory) == [NAS], "it is back", 8)
+    until("it is back", lambda: nas.mounted(nas.directory) == [NAS], 8)
 
 
 def test_a_dead_server_holds_nothing_up(nas):

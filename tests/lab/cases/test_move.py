@@ -5,7 +5,8 @@ import json
 
 import pytest
 
-from support.lab.cluster import NAMES, until
+from support.lab.cluster import NAMES
+from support.waiting import until
 
 
 def test_a_move_to_where_it_is_does_nothing(lab):

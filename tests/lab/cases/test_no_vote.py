@@ -3,8 +3,8 @@
 
 import signal
 
-from support.lab.cluster import until
 from support.lab.shipped import RECOMMENDED
+from support.waiting import until
 
 LAB = {**RECOMMENDED, "rtc": True}
 

@@ -3,8 +3,9 @@
 
 import pytest
 
-from support.lab.cluster import require_programs, until
+from support.lab.cluster import require_programs
 from support.lab.daemons import file  # noqa: F401
+from support.waiting import until
 
 IDLER = """{ type = "ocf"; name = "idler"; agent = "ocf:heartbeat:anything"; monitor_interval = 1;
       options = { binfile = "/usr/bin/tail"; cmdline_options = "-f /dev/null"; pidfile = "/run/idler.pid"; };

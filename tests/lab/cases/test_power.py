@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Power cuts without fencing: nobody is succeeded on silence."""
 
-from support.lab.cluster import until
+
+from support.waiting import until
 
 LAB = {"token": 1000}  # mail waits until corosync has noticed that the passive node is gone
 

@@ -8,10 +8,11 @@ import sys
 import pytest
 
 from support.drivers.lan import IP4, IP6, _lan, driver as vip_driver  # noqa: F401
-from support.drivers.netfs_util import Driver, Namespace, addresses_of, mac_of, until
+from support.drivers.netfs_util import Driver, Namespace, addresses_of, mac_of
 from support.drivers.place import _ext4, _place  # noqa: F401
 from support.lab import obstacles
 from support.manual import advice
+from support.waiting import until
 
 PASSED = ("ok", "")
 
@@ -156,7 +157,7 @@ def test_a_process_that_is_never_killed(ext4):
     driver = ext4.up()
     os.symlink("/bin/sleep", f"{ext4.folder}/corosync")
     corosync = ext4.host.start("sh", "-c", f"exec {ext4.folder}/corosync 1000 >{ext4.directory}/log")
-    until(lambda: ext4.host.run("cat", f"/proc/{corosync.pid}/comm") == "corosync\n", "exec")
+    until("exec", lambda: ext4.host.run("cat", f"/proc/{corosync.pid}/comm") == "corosync\n", 5)
     assert f"corosync (process {corosync.pid}) uses {ext4.directory}" in obstacle(driver, "--active")
     assert corosync.poll() is None
     corosync.kill()
@@ -172,7 +173,7 @@ def test_a_freeze_unless_it_is_brief(ext4):
     driver = ext4.up()
     try:
         brief = frozen_preflight()
-        until(lambda: ext4.host.run("pgrep", "-P", str(brief.pid), check=False), "it waits")
+        until("it waits", lambda: ext4.host.run("pgrep", "-P", str(brief.pid), check=False), 5)
         ext4.host.run("fsfreeze", "-u", ext4.directory)
         assert brief.wait(10) == 0
         text = json.loads(frozen_preflight().stdout.readline())["text"]
@@ -246,9 +247,9 @@ def test_a_broken_link_is_an_obstacle_only_on_a_standby(lan, tmp_path):
     driver = vip_driver(lan, tmp_path)
     host.run("ip", "link", "set", "eth0", "down")
     follow(host, obstacle(driver))
-    until(lambda: driver.outcome("preflight") == PASSED, "the link is up")
+    until("the link is up", lambda: driver.outcome("preflight") == PASSED, 5)
     lan.unplug("a")
-    until(lambda: "has no carrier" in driver.outcome("preflight")[1], "the carrier is lost")
+    until("the carrier is lost", lambda: "has no carrier" in driver.outcome("preflight")[1], 5)
     assert driver.outcome("preflight", "--active") == PASSED
     optional = optional_driver(host, tmp_path, f'type = "address"; ip = "{IP4}/24"; interface = "eth0";')
     assert optional.outcome("preflight") == PASSED

@@ -6,8 +6,9 @@ import os
 import pytest
 
 from support.hypervisors.proxmox_hosts import ProxmoxHosts
-from support.lab.cluster import until, write
+from support.lab.cluster import write
 from support.lab.reloading import reloaded
+from support.waiting import until
 
 LAB = {"mode": "fencing", "token": 1000, "qdevice": {"algorithm": "ffsplit"}, "watchdog": 5}
 

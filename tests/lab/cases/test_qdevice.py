@@ -5,8 +5,8 @@ import json
 import signal
 import time
 
-from support.lab.cluster import until
 from support.lab.quorum_hosts import wait_votes
+from support.waiting import until
 
 LAB = {"mode": "third-vote", "token": 1000, "lease": 12, "qdevice": {"algorithm": "ffsplit"}}
 NOTICED_S = 20  # 7 s, and time for a busy host

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A quorum device beside fence agents: the side with the vote switches the other off."""
 
-from support.lab.cluster import until
+
+from support.waiting import until
 
 LAB = {"mode": "fencing", "qdevice": {"algorithm": "ffsplit"}}
 

@@ -10,10 +10,11 @@ import pytest
 
 from support.lab import shipped
 from support.lab.by_hand import ssh_to_braavos, type_on
-from support.lab.cluster import NAMES, until
+from support.lab.cluster import NAMES
 from support.lab.quorum_hosts import NEW, OLD, connected_to, kind, wait_ready, warning  # noqa: F401
 from support.lab.reloading import exchange_heartbeats, reloaded
 from support.manual import advice
+from support.waiting import until
 
 LAB = {"mode": "fencing", "token": shipped.TOKEN_MS, "qdevice": shipped.QDEVICE, "watchdog": 5, "lease": 12}
 CONF = "/etc/corosync/corosync.conf"

@@ -7,8 +7,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from support.lab.cluster import Cluster, until, write
+from support.lab.cluster import Cluster, write
 from support.lab.telling import CONF, Told, telling
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 

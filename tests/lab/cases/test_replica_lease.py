@@ -4,8 +4,8 @@
 import signal
 import time
 
-from support.lab.cluster import until
 from support.lab.shipped import RECOMMENDED
+from support.waiting import until
 
 LAB = {**RECOMMENDED, "lease": 150, "rtc": True}
 STALL_S = 15  # A busy host adds some seconds.

@@ -10,10 +10,10 @@ import subprocess
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import LAB, PACKAGES, SOURCE, read, require_programs, write
 from support.setup.setup_hosts import Machine
 from support.setup.surveys import path
+from support.waiting import until
 from support.zimbra import ldap_config
 from support.zimbra.description import ZIMBRA_ID
 
@@ -123,7 +123,7 @@ class Site:
         self.await_agreement()
 
     def await_agreement(self):
-        until(lambda: self.pair.entries() == self.other.entries() != [], "all LDAP servers agree", 60)
+        until("all LDAP servers agree", lambda: self.pair.entries() == self.other.entries() != [], 60)
 
     def back_up_change_and_lose_the_pair(self):
         self.pair.shell(RESTIC + BACKUP)

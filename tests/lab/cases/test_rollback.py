@@ -11,7 +11,8 @@ import pytest
 
 from support.lab.cluster import run
 from support.lab.telling import telling
-from support.lab.watched import NAMES, until
+from support.lab.watched import NAMES
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 DISKS = ("disk", "state.img")

@@ -15,7 +15,8 @@ from support.lab.shipped import LEASE_S, WATCHDOG_S
 from support.lab.stage import audited
 from support.lab.systemd_cluster import UNITS, SystemdCluster, is_debian_12
 from support.lab.users import Users
-from support.lab.watched import NAMES, LabError
+from support.lab.watched import NAMES
+from support.waiting import LabError
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 

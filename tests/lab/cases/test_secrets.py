@@ -7,8 +7,9 @@ from collections.abc import Iterator
 import pytest
 
 from support.lab.alarms import VIEWER
-from support.lab.cluster import Cluster, require_programs, until
+from support.lab.cluster import Cluster, require_programs
 from support.lab.daemons import file  # noqa: F401
+from support.waiting import until
 
 CONF = "/etc/zcsmgr/zcsmgr.conf"
 AGENT = "/usr/lib/ocf/resource.d/lab/talker"

@@ -6,11 +6,11 @@ import types
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import VIP, write
 from support.manual import advice, manual
 from support.setup.setup_hosts import Hosts
 from support.setup.surveys import OPEN_PAIR, SERVER, by_check, path, prepare_for_installer, python, register
+from support.waiting import until
 from support.zimbra import tiny_zimbra_install
 from support.zimbra.description import DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS, SERVER_NAME
 from support.zimbra.release import Publisher
@@ -41,7 +41,7 @@ def serve(hosts, ldap_address=VIP):
     host = types.SimpleNamespace(path=lambda name: path(here, name), run=here.namespace.run)
     tiny_zimbra_install.install(host, "ldap", address=ldap_address)
     here.shell("su - zimbra -c 'zmcontrol startup'")
-    until(lambda: here.shell("ss -Hltn sport = :389"), "slapd listens", 30)
+    until("slapd listens", lambda: here.shell("ss -Hltn sport = :389"), 30)
 
 
 def install_default_packages(machine):

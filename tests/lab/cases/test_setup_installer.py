@@ -8,10 +8,10 @@ import sys
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.manual import advice
 from support.setup.setup_hosts import Hosts
 from support.setup.surveys import OPEN_PAIR, PRELUDE, path, prepare_for_installer, python
+from support.waiting import until
 from support.zimbra.release import Publisher
 
 HISTORY = "/opt/zimbra/.install_history"
@@ -50,7 +50,7 @@ def cut_while_unpacking(hosts, machine):
         "unshare", "--pid", "--kill-child", "sh", "-c", f"cd {hosts.release}; yes | ./install.sh -s"),
         stdout=subprocess.PIPE)
     try:
-        until(path(machine, "/run/lab/unpack-hangs").exists, "dpkg unpacks zimbra-core", 120)
+        until("dpkg unpacks zimbra-core", path(machine, "/run/lab/unpack-hangs").exists, 120)
     finally:
         installer.kill()
         installer.communicate(timeout=60)

@@ -7,10 +7,10 @@ import types
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import VIP, write
 from support.setup.setup_hosts import Hosts, Machine
 from support.setup.surveys import SERVER, by_check, path, python
+from support.waiting import until
 from support.zimbra import tiny_zimbra_install
 from support.zimbra.description import SERVER_NAME
 
@@ -53,7 +53,7 @@ class Site(Hosts):
 
     @staticmethod
     def await_port(machine, port):
-        until(lambda: machine.shell(f"ss -Hltn sport = :{port}"), f"port {port} is open", 30)
+        until(f"port {port} is open", lambda: machine.shell(f"ss -Hltn sport = :{port}"), 30)
 
     def serve(self, *roles):
         here, url = self.here, f"ldap://{LDAP}:389"

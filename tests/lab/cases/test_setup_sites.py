@@ -7,10 +7,10 @@ import re
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab import wan
 from support.lab.cluster import PACKAGES, run
 from support.setup.setup_hosts import ZCSMGR, Hosts
+from support.waiting import until
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ def hosts(tmp_path):
             machine.shell(f"mount -t overlay -o lowerdir={wan.USR}:{PACKAGES}/resource-agents/usr:/usr none "
                           f"/usr; echo nameserver {wan.DNS} >/etc/new; mv /etc/new /etc/resolv.conf")
         made.here.namespace.start(*wan.bind(tmp_path / "dns"))
-        until(lambda: "hostmaster" in serial(made), "BIND answers", 60)
+        until("BIND answers", lambda: "hostmaster" in serial(made), 60)
         made.sites = (f"{made.answers} --peer-address {wan.VIPS[2]} --dns-server {wan.DNS} "
                       f"--dns-key {tmp_path}/dns/key")
         yield made

@@ -7,12 +7,12 @@ import signal
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import write
 from support.manual import advice
 from support.setup.setup_hosts import TOOLS, Hosts
 from support.setup.stock_server import StockHosts
 from support.setup.surveys import by_check, python, register
+from support.waiting import until
 
 CLOUD_INIT = """
     mkdir -p /etc/cloud/cloud.cfg.d /var/lib/cloud/instance
@@ -200,7 +200,7 @@ def test_networkd_forgets_the_vip_in_the_cutover(hosts):
     configure(190)
     hosts.here.shell(f"{hosts.folder}/tools/systemctl restart")
     try:
-        until(lambda: addresses() == ["172.17.18.190/24"], "the server has its old address", 60)
+        until("the server has its old address", lambda: addresses() == ["172.17.18.190/24"], 60)
         hosts.here.shell("ip address add 172.17.18.191/24 dev eth0")
         assert "lacks 172.17.18.191" in python(hosts, FORGET.format(5))
         assert "172.17.18.191/24" in addresses()
@@ -208,9 +208,9 @@ def test_networkd_forgets_the_vip_in_the_cutover(hosts):
         configure(191)
         assert python(hosts, FORGET.format(30)) == ""
         hosts.peer.shell("ip link set eth0 down")
-        until(lambda: not addresses(), "networkd has seen the loss of carrier", 30)
+        until("networkd has seen the loss of carrier", lambda: not addresses(), 30)
         hosts.peer.shell("ip link set eth0 up")
-        until(addresses, "networkd has configured the interface", 60)
+        until("networkd has configured the interface", addresses, 60)
         assert addresses() == ["172.17.18.191/24"]
     finally:
         os.kill(int(hosts.here.shell("cat /run/networkd.pid")), signal.SIGKILL)

@@ -8,8 +8,9 @@ import time
 
 import pytest
 
-from support.lab.cluster import NAMES, VIP_PINNED, read, until, write
+from support.lab.cluster import NAMES, VIP_PINNED, read, write
 from support.lab.reloading import exchange_heartbeats, reloaded
+from support.waiting import until
 
 LAB = {"mode": "fencing", "token": 1000}  # the shorter, the sooner the second node gives its order
 

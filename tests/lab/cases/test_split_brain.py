@@ -11,7 +11,8 @@ from support.lab.cluster import BUILD
 from support.lab.split_brain import LOST, part, storages
 from support.lab.stage import audited, counted, reset
 from support.lab.telling import telling
-from support.lab.watched import NAMES, until
+from support.lab.watched import NAMES
+from support.waiting import until
 
 LAB = {"mode": "manual"}
 

@@ -6,8 +6,9 @@ import time
 
 from support.drivers.pressure import squeezable_copy
 from support.lab.cgroups import read
-from support.lab.cluster import BUILD, until
+from support.lab.cluster import BUILD
 from support.lab.shipped import RECOMMENDED
+from support.waiting import until
 
 LAB = RECOMMENDED
 STALL_S = 20  # A busy host adds some seconds.

@@ -9,10 +9,10 @@ import re
 import pytest
 
 from support.lab.cgroups import read
-from support.lab.cluster import until
 from support.lab.faults import GATEWAY
 from support.lab.releases import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
 from support.lab.reloading import distribute, exchange_heartbeats, reloaded
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6

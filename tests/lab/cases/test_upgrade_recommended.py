@@ -9,7 +9,7 @@ import pytest
 from support.lab.cgroups import read
 from support.lab.releases import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
 from support.lab.shipped import RECOMMENDED
-from support.lab.watched import until
+from support.waiting import until
 
 LAB = RECOMMENDED
 SOAK_S = 25  # long enough for each node to store and announce two stamps

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from support.lab.cluster import until
+from support.waiting import until
 
 LAB = {"mode": "fencing"}
 FINE = "zimbra: OK on astapor"

@@ -10,9 +10,9 @@ import time
 
 import pytest
 
-from support.drivers.netfs_util import until
 from support.lab import cluster
 from support.manual import advice
+from support.waiting import until
 from support.zimbra.driver_host import SUITE_UID, Suite, _host  # noqa: F401
 
 SILENT_CLIENTS = """
@@ -94,7 +94,7 @@ def test_the_license_daemon_comes_too(host, suite):
     begin = time.monotonic()
     assert suite.outcome("start")[0] == "ok"
     assert time.monotonic() - begin < 2
-    until(lambda: len(host.pids("license-daemon", below="payload")) == 1, "it runs")
+    until("it runs", lambda: len(host.pids("license-daemon", below="payload")) == 1, 5)
     assert suite.outcome("stop")[0] == "ok"
     assert host.pids(below="payload") == []
 
@@ -278,7 +278,7 @@ def test_without_zmcontrol_it_is_stopped_by_signals(host, running):
 
 def test_what_does_not_mind_term_is_killed_and_named(host, running):
     host.leave_behind("trap '' TERM; cd /opt/zimbra; exec -a stubborn sleep 1000")
-    until(lambda: host.pids("stubborn"), "it runs")
+    until("it runs", lambda: host.pids("stubborn"), 5)
     outcome, text = running.outcome("stop", "--timeout", "8")
     assert outcome == "ok" and "sleep " in text and text.endswith(" had to be killed")
     assert host.suite_pids() == [] and host.pids(below="payload") == []
@@ -290,7 +290,7 @@ def test_who_is_logged_in_is_no_server(host, running, work):
     """His shell does not mind TERM."""
     visitor = host.log_in(*work)
     if work:
-        until(lambda: host.pids(work[0].split()[0]), "he works", 30)
+        until("he works", lambda: host.pids(work[0].split()[0]), 30)
     before = host.pids("bash")
     begin = time.monotonic()
     outcome, text = running.outcome("stop", "--timeout", "30")
@@ -333,7 +333,7 @@ def test_a_shell_that_was_open_before_the_disk_came_is_no_server(host, suite):
 def test_leftover_processes_are_partly_up_and_their_pid_files_are_kept(host, suite):
     host.leave_behind("cd /opt/zimbra; echo $BASHPID >log/zmconfigd.pid; "
                       "exec -a zmconfigd sleep 1000")
-    before = until(lambda: host.pids("zmconfigd"), "it has its name")
+    before = until("it has its name", lambda: host.pids("zmconfigd"), 5)
     assert suite.outcome("probe") == ("partial", "1 processes, health check failed: smtp (refused)")
     outcome, text = suite.outcome("start")
     assert outcome == "ok" and text.endswith("stale pid files removed: 0")
@@ -347,7 +347,7 @@ def test_a_zimbra_in_another_pid_namespace_is_not_ours(host, suite):
     other = host.start("unshare", "--pid", "--fork", "--kill-child", "setpriv", f"--reuid={SUITE_UID}",
                        f"--regid={SUITE_UID}", "--clear-groups", "bash", "-c",
                        "cd /opt/zimbra; bin/zmcontrol startup >/dev/null; true")
-    before = until(lambda: host.pids("sleep") and host.pids(), "its start hangs")
+    before = until("its start hangs", lambda: host.pids("sleep") and host.pids(), 5)
     assert suite.outcome("probe")[0] == "down"
     assert suite.outcome("stop")[0] == "ok"
     assert other.poll() is None and set(before) <= set(host.pids())
@@ -546,7 +546,7 @@ def test_what_an_operator_started_by_hand_is_adopted_and_stopped(host, suite):
                   "echo ready").wait()
     assert host.pids(below="payload") == [] and len(host.pids("zmconfigd")) == 1
     before = host.suite_pids()
-    until(lambda: suite.outcome("probe")[0] == "up", "it answers")
+    until("it answers", lambda: suite.outcome("probe")[0] == "up", 5)
     assert suite.outcome("start")[0] == "ok"
     watch = suite.watch()
     watch.expect("ok")

@@ -5,7 +5,7 @@ import os
 
 import pytest
 
-from support.drivers.netfs_util import until
+from support.waiting import until
 from support.zimbra.driver_host import Suite, _host  # noqa: F401
 from support.zimbra.tiny_zimbra_install import arrange, install, kill, start
 
@@ -62,7 +62,7 @@ def test_the_monitor_follows_the_roles_and_keeps_them_while_the_list_is_empty(ho
 
     arrange(host, disk_full="")
     cache = host.path("/opt/zimbra/log/.zmcontrol.cache")
-    until(lambda: os.path.getsize(cache) == 0, "the list is empty", 15)
+    until("the list is empty", lambda: os.path.getsize(cache) == 0, 15)
     kill(host, "ldap")
     for _ in range(3):
         assert watch.expect("failed", 15)[1] == "health check failed: ldap (refused)"

@@ -7,10 +7,10 @@ import re
 import shutil
 import signal
 import subprocess
-import time
 
 from support.lab import loops
 from support.paths import BUILD
+from support.waiting import LabError, until
 
 LAB = BUILD / "lab"
 NAMES = ("astapor", "braavos")
@@ -44,18 +44,6 @@ touch {dir}/ready
 trap : CHLD
 while :; do sleep 1000 & wait $!; wait || :; done
 """
-
-
-def wait_for(what, condition, timeout=10.0, poll=0.02):
-    """Polls until the condition is true; says what was awaited when it never is."""
-    end = time.monotonic() + timeout
-    while True:
-        value = condition()
-        if value:
-            return value
-        if time.monotonic() > end:
-            raise AssertionError(f"{what}: not within {timeout} s")
-        time.sleep(poll)
 
 
 class Result:
@@ -94,7 +82,7 @@ class Node:
              "--kill-child=KILL", "bash", str(script)],
             stdin=subprocess.DEVNULL, stdout=open(self.dir / "log" / "init", "ab"),
             stderr=subprocess.STDOUT, start_new_session=True)
-        wait_for(f"{self.name} boots", (self.dir / "ready").exists)
+        until(f"{self.name} boots", (self.dir / "ready").exists, 10)
         children = f"/proc/{self.unshare.pid}/task/{self.unshare.pid}/children"
         self.init = int(pathlib.Path(children).read_text().split()[0])
         self.pair.switch("ip", "link", "del", self.port, check=False)
@@ -114,7 +102,7 @@ class Node:
                        self.name, "--state-dir", str(self.dir / "state"), "--run-dir", "/run",
                        "--loop", ",".join(map(str, self.loops))),
             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        wait_for(f"drbd_kernel of {self.name}", socket.exists)
+        until(f"drbd_kernel of {self.name}", socket.exists, 10)
 
     def signal_kernel(self, number):
         """To drbd_kernel itself: `enter`, which we started, only waits for it."""
@@ -170,8 +158,8 @@ class Node:
             return now[0] == cstate and (not role or now[1] == role) and \
                 (not dstate or now[2] == dstate)
         try:
-            wait_for("", reached, timeout)
-        except AssertionError:
+            until("", reached, timeout)
+        except LabError:
             raise AssertionError(f"{self.name}: {self.state(resource)}, not "
                                  f"{(cstate, role, dstate)}") from None
 
@@ -204,7 +192,7 @@ class Pair:
         self.taken = loops.take()
         self.holder = subprocess.Popen(["unshare", "--net", "sleep", "infinity"])
         own = os.readlink("/proc/self/ns/net")
-        wait_for("the switch", lambda: os.readlink(f"/proc/{self.holder.pid}/ns/net") != own)
+        until("the switch", lambda: os.readlink(f"/proc/{self.holder.pid}/ns/net") != own, 10)
         self.switch("ip", "link", "add", "br0", "type", "bridge", "stp_state", "0",
                     "forward_delay", "0")
         self.switch("ip", "link", "set", "br0", "up")
@@ -266,7 +254,7 @@ class Pair:
                 node.kill()
         self.holder.kill()
         self.holder.wait()
-        wait_for(f"no leftovers: {self.leftovers()}", lambda: not self.leftovers())
+        until(f"no leftovers: {self.leftovers()}", lambda: not self.leftovers(), 10)
         for loop in [loop for node in self.nodes for loop in node.loops] + [self.taken]:
             loops.give_back(loop)
         shutil.rmtree(self.dir, ignore_errors=True)

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from support.drbd import nodes
+from support.waiting import until
 
 
 def text(block):
@@ -67,7 +67,7 @@ def an_outdated_copy_is_promoted_by_force_and_parted(pair, handler):
     pair.a.adm("primary")
     pair.cut()
     pair.a.write(1, "lost")
-    nodes.wait_for("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown")
+    until("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown", 10)
     pair.b.run("drbdsetup", "outdate", "0", check=True)
     before = pair.b.generations()
     assert pair.b.adm("primary", check=False).code == 17
@@ -89,7 +89,7 @@ def an_outdated_copy_is_promoted_by_force_and_parted(pair, handler):
 
 def force_lets_a_copy_go_alone_whatever_the_handler_says(pair, handler):
     pair.cut()
-    nodes.wait_for("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown")
+    until("the cut is seen", lambda: pair.b.state()[2] == "UpToDate/DUnknown", 10)
     assert pair.b.adm("primary", check=False).code == 11
     pair.b.adm("primary", "--force")
     assert pair.b.state()[2] == "UpToDate/Outdated"

@@ -15,6 +15,7 @@ import threading
 import time
 
 from support.paths import BUILD, PROGRAMS
+from support.waiting import until
 
 IN_NAMESPACE = str(PROGRAMS / "in_namespace.py")
 RESOURCE_PROGRAM = os.path.join(BUILD, "bin", "zcsmgr-resource")
@@ -38,17 +39,6 @@ def command(*words, check=True, **options):
     if check and done.returncode != 0:
         raise AssertionError(f"{words}: {done.returncode} {done.stdout} {done.stderr}")
     return done.stdout
-
-
-def until(condition, what, seconds=5.0):
-    """Polls until the condition holds; its value."""
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        value = condition()
-        if value:
-            return value
-        time.sleep(0.01)
-    raise AssertionError(f"not within {seconds} s: {what}")
 
 
 class Namespace:
@@ -175,7 +165,7 @@ class Lan:
         host.run("sysctl", "-qw", "net.ipv6.conf.eth0.accept_dad=0")
         host.run("ip", "link", "set", "eth0", "up")
         host.run("sysctl", "-qw", "net.ipv6.conf.eth0.accept_dad=1")
-        until(lambda: "fe80" in self.usable(host), f"{name}'s own address")
+        until(f"{name}'s own address", lambda: "fe80" in self.usable(host), 5)
         return host
 
     @staticmethod

@@ -7,7 +7,8 @@ import sys
 import pytest
 
 from support.drivers import holding, netfs_util
-from support.drivers.netfs_util import Disk, Driver, Namespace, until
+from support.drivers.netfs_util import Disk, Driver, Namespace
+from support.waiting import until
 
 
 class Place:
@@ -57,7 +58,7 @@ class Place:
 
     def close(self):
         self.host.close()
-        until(self.disk.is_free, "the disk is free")
+        until("the disk is free", self.disk.is_free, 5)
         self.disk.close()
 
 

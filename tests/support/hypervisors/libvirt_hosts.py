@@ -11,7 +11,8 @@ import threading
 from typing import Any, Dict, Iterator, List
 
 from support.hypervisors.guests import HOSTS, Guests, host_address
-from support.lab.cluster import NAMES, PACKAGES, PROGRAMS, read, require_programs, run, until, write
+from support.lab.cluster import NAMES, PACKAGES, PROGRAMS, read, require_programs, run, write
+from support.waiting import until
 
 DOMAIN = """<domain type="qemu">
   <name>{name}</name>

@@ -8,7 +8,8 @@ import subprocess
 from typing import Dict, List
 
 from support.hypervisors.guests import HOSTS, Guests, host_address
-from support.lab.cluster import PROGRAMS, run, until
+from support.lab.cluster import PROGRAMS, run
+from support.waiting import until
 
 PORT = 8006
 PASSWORD = "valar-dohaeris"

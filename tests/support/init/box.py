@@ -6,17 +6,9 @@ import json
 import pathlib
 import signal
 import subprocess
-import time
 
 from support.paths import BUILD, TESTS
-
-
-def until(what, condition, seconds=20):
-    deadline = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"not in {seconds} s: {what}"
-        time.sleep(0.02)
-    return result
+from support.waiting import until
 
 
 class Box:
@@ -26,9 +18,9 @@ class Box:
     def __init__(self, folder, system="/"):
         self.outside = subprocess.Popen([TESTS / "init" / "systemd", folder, BUILD, system],
                                         stdin=subprocess.DEVNULL)
-        self.init = until("it has a process 1", self.find_init)
+        self.init = until("it has a process 1", self.find_init, 20)
         until("systemd takes orders", lambda: self.exec(
-            "systemctl", "--quiet", "is-active", "lab.target", check=False).returncode == 0)
+            "systemctl", "--quiet", "is-active", "lab.target", check=False).returncode == 0, 20)
 
     def find_init(self):
         children = pathlib.Path(f"/proc/{self.outside.pid}/task/{self.outside.pid}/children")

@@ -8,7 +8,8 @@ import time
 
 import pytest
 
-from support.init.box import Box, until
+from support.init.box import Box
+from support.waiting import until
 
 SLEEPER = "[Service]\nExecStart=sleep 1000\n"
 

@@ -8,7 +8,8 @@ import re
 import subprocess
 
 from support.lab.cluster import BUILD, PACKAGES, SOURCE, require_programs
-from support.lab.watched import NAMES, LabError
+from support.lab.watched import NAMES
+from support.waiting import LabError
 
 PROMTOOL = os.path.join(PACKAGES, "prometheus", "usr", "bin", "promtool")
 RULES = os.path.join(SOURCE, "monitoring", "prometheus-rules.yml")

@@ -4,7 +4,7 @@
 import os
 import subprocess
 
-from support.lab.watched import LabError, until
+from support.waiting import LabError, until
 
 CONNECTIONS = "/sys/fs/fuse/connections"
 

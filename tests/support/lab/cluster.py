@@ -21,7 +21,8 @@ from support.lab import cgroups, loops, qnetd
 from support.lab.cgroups import cgroup_root, pids_in, read, write_now
 from support.lab.corosync_nodes import AUTHKEY
 from support.lab.faults import GATEWAY, OUTLETS, Faults, lan_mac
-from support.lab.watched import NAMES, VIP, LabError, Watched, until
+from support.lab.watched import NAMES, VIP, Watched
+from support.waiting import LabError, until
 from support.zimbra.description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
 
 SOURCE, BUILD, PACKAGES, PROGRAMS = map(str, (paths.SOURCE, paths.BUILD, paths.PACKAGES, paths.PROGRAMS))

@@ -10,9 +10,9 @@ import os
 import pathlib
 import signal
 import subprocess
-import time
 
 from support.paths import PACKAGES
+from support.waiting import until
 
 DEADLINE_S = 30
 
@@ -77,14 +77,6 @@ AUTHKEY = "the same on every node\n" * 12  # Corosync needs at least 128 bytes
 QUORUM = "provider: corosync_votequorum\n    two_node: 1"
 
 
-def wait_until(condition, what, timeout=DEADLINE_S):
-    deadline = time.monotonic() + timeout
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"{what} did not come within {timeout} s"
-        time.sleep(0.02)
-    return result
-
-
 def hold(*command):
     """Starts a process that holds namespaces, and dies with this one, whatever ends it."""
     return subprocess.Popen(["setpriv", "--pdeathsig", "KILL", *map(str, command)],
@@ -106,7 +98,7 @@ def hold_node(folder, name, *network):
     folder.mkdir()
     holder = hold(*network, "unshare", "--mount", "--pid", "--uts", "--ipc", "--fork",
                   "--kill-child=KILL", "sh", "-c", INIT, "init", folder, name, PACKAGES)
-    wait_until((folder / "ready").exists, f"{name}'s namespaces")
+    until(f"{name}'s namespaces", (folder / "ready").exists, DEADLINE_S)
     return holder
 
 
@@ -140,7 +132,7 @@ class Node:
     def start(self):
         """Starts corosync and waits until its clients can connect."""
         self.run("corosync")
-        wait_until(lambda: "Quorate" in self.quorum_status(), f"corosync on {self.name}")
+        until(f"corosync on {self.name}", lambda: "Quorate" in self.quorum_status(), DEADLINE_S)
 
     def quorum_status(self):
         return subprocess.run(self.inside("corosync-quorumtool", "-s"), stdin=subprocess.DEVNULL,
@@ -156,12 +148,12 @@ class Node:
 
     def kill(self):
         self.signal("KILL")
-        wait_until(lambda: not self.runs(), f"the end of corosync on {self.name}")
+        until(f"the end of corosync on {self.name}", lambda: not self.runs(), DEADLINE_S)
 
     def stop(self):
         """As systemctl stop does, but for the veto."""
         self.signal("TERM")
-        wait_until(lambda: not self.runs(), f"the end of corosync on {self.name}")
+        until(f"the end of corosync on {self.name}", lambda: not self.runs(), DEADLINE_S)
 
     def reload(self):
         self.run("corosync-cfgtool", "-R")
@@ -174,8 +166,8 @@ class Nodes:
         self.folder = folder
         self.switch_holder = hold("unshare", "--net", "sleep", "infinity")
         own = os.readlink("/proc/self/ns/net")
-        wait_until(lambda: os.readlink(f"/proc/{self.switch_holder.pid}/ns/net") != own,
-                   "the switch")
+        until("the switch",
+              lambda: os.readlink(f"/proc/{self.switch_holder.pid}/ns/net") != own, DEADLINE_S)
         self.switch("ip", "link", "add", "bridge", "type", "bridge", "stp_state", "0",
                     "forward_delay", "0")
         self.switch("ip", "link", "set", "bridge", "up")

@@ -4,7 +4,7 @@
 import pytest
 
 from support.lab.cluster import read
-from support.lab.watched import until
+from support.waiting import until
 
 FILE = ("etc", "upper", "zcsmgr", "zcsmgr.conf")
 

@@ -7,7 +7,8 @@ import re
 import pytest
 
 from support.lab import qnetd
-from support.lab.cluster import PACKAGES, Cluster, until
+from support.lab.cluster import PACKAGES, Cluster
+from support.waiting import until
 
 
 def votes(lab, node):

@@ -2,7 +2,8 @@
 """Causes a split brain."""
 
 from support.lab.daemons import start_daemon, stop_daemon
-from support.lab.watched import NAMES, until
+from support.lab.watched import NAMES
+from support.waiting import until
 
 LOST = 12  # mails that only braavos has
 # What a person does who trusts neither the cluster nor DRBD: without a daemon that could object, and

@@ -12,8 +12,9 @@ import subprocess
 import pytest
 
 from support.lab.cgroups import read
-from support.lab.watched import NAMES, Auditor, LabError
+from support.lab.watched import NAMES, Auditor
 from support.lab.witness import Witness
+from support.waiting import LabError
 
 HOMES = {"zimbra": 1, "files": 2}
 COUNTED = {"sent": 0, "acknowledged": 0, "lost": 0, "outages": {}}

@@ -13,8 +13,9 @@ from typing import Any
 
 from support.lab import qnetd, shipped
 from support.lab.cluster import BUILD, PROGRAMS, RESOURCES, VIP_FILES, Cluster, read, run, write
-from support.lab.watched import NAMES, VIP, LabError
+from support.lab.watched import NAMES, VIP
 from support.vm.examples import Example
+from support.waiting import LabError
 
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
 DISK_MB = 160

@@ -3,7 +3,8 @@
 import contextlib
 import json
 
-from support.lab.cluster import read, until
+from support.lab.cluster import read
+from support.waiting import until
 
 CONF = "/etc/zcsmgr/zcsmgr.conf"
 

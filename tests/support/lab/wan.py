@@ -13,7 +13,7 @@ import os
 import socket
 
 from support.lab.cluster import PACKAGES, require_programs, run, write
-from support.lab.watched import until
+from support.waiting import until
 
 NAME = "zcs-ha.got.com"
 THIRD = 3

@@ -5,26 +5,11 @@ import itertools
 import json
 import subprocess
 import threading
-import time
+
+from support.waiting import LabError, until
 
 NAMES = ["astapor", "braavos", "volantis"]
 VIP = "172.17.18.190"
-
-
-class LabError(Exception):
-    pass
-
-
-def until(what, condition, seconds=30.0, pause=0.05):
-    """Waits until condition() is true and returns its value."""
-    end = time.monotonic() + seconds
-    while True:
-        value = condition()
-        if value:
-            return value
-        if time.monotonic() >= end:
-            raise LabError(f"not within {seconds:.0f} s: {what}")
-        time.sleep(pause)
 
 
 class Watched:

@@ -8,8 +8,8 @@ import shutil
 import subprocess
 
 from support.lab.cluster import BUILD, SOURCE, read, write
-from support.lab.watched import LabError
 from support.manual import command_lines
+from support.waiting import LabError
 
 PATIENCE_S = 300
 

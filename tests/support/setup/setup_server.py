@@ -9,8 +9,8 @@ import shutil
 import subprocess
 import sys
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import BUILD, PACKAGES, PROGRAMS, require_programs, run, write
+from support.waiting import until
 
 HOME, STAGING = "/opt/zimbra", "/run/zcsmgr-staging"
 MAILDROP = "data/postfix/spool/maildrop"
@@ -87,7 +87,7 @@ class Server:
         self.shell(f"({script}) >/dev/null 2>&1 &")
 
     def wait_for(self, path):
-        until(lambda: os.path.exists(f"/proc/{self._init}/root{path}"), f"{path} exists", 60)
+        until(f"{path} exists", lambda: os.path.exists(f"/proc/{self._init}/root{path}"), 60)
 
     def begin(self, step, stdin=subprocess.DEVNULL):
         """step: copy, cutover, undo; or both, which runs /run/meanwhile between the first two; or ask

@@ -8,9 +8,9 @@ import subprocess
 
 import pexpect
 
-from support.drivers.netfs_util import until
 from support.lab.cluster import PACKAGES, require_programs
 from support.setup.setup_hosts import Hosts, Machine
+from support.waiting import until
 
 STOCK = f"{PACKAGES}/stock-server"
 SUDO_PASSWORD = "s3 'crët$"
@@ -60,7 +60,7 @@ class StockHosts(Hosts):
             self.here.shell(f"echo '{name} {host_key}' >>/run/root/.ssh/known_hosts")
             self.allow_sudo(machine, "NOPASSWD: ALL")
             machine.namespace.start("/usr/sbin/sshd", "-D")
-            until(lambda: machine.shell("ss -Hltn sport = :22"), "sshd listens", 60)
+            until("sshd listens", lambda: machine.shell("ss -Hltn sport = :22"), 60)
 
     def _add_link(self, link):
         if link != "eth0":
@@ -88,10 +88,10 @@ class StockHosts(Hosts):
     def start_firewalld(machine):
         machine.shell("mkdir -p /run/dbus; rm -rf /usr/share/dbus-1/system-services/*")  # It starts nothing.
         machine.namespace.start("dbus-daemon", "--system", "--nofork", "--nopidfile", "--nosyslog")
-        until(lambda: machine.shell("ls /run/dbus"), "D-Bus listens", 60)
+        until("D-Bus listens", lambda: machine.shell("ls /run/dbus"), 60)
         machine.namespace.start("/usr/sbin/firewalld", "--nofork", "--nopid")
-        until(lambda: machine.shell("sleep 0.5; firewall-cmd -q --state && echo yes || true"),
-              "firewalld runs", 120)
+        until("firewalld runs",
+              lambda: machine.shell("sleep 0.5; firewall-cmd -q --state && echo yes || true"), 120)
 
     def terminal(self, *words):
         program, *arguments = words

@@ -15,7 +15,7 @@ import tempfile
 import time
 from typing import Iterator, Optional
 
-from support.lab.watched import LabError
+from support.waiting import LabError
 
 DEVICE = "/dev/kvm"
 DEADLINE_S = 60.0

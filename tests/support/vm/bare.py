@@ -16,7 +16,8 @@ import time
 from support.lab import cluster, qnetd
 from support.paths import TESTS
 from support.vm import machines
-from support.vm.machines import BMC_PASSWORD, IMAGES, NAMES, LabError, read, run, write
+from support.vm.machines import BMC_PASSWORD, IMAGES, NAMES, read, run, write
+from support.waiting import LabError, until
 from support.zimbra.release import Publisher
 
 from lifecycle import questions
@@ -94,8 +95,8 @@ class Session:
         return read(self.log)
 
     def wait_for(self, text):
-        machines.until(f"'{text}' is printed", lambda: text in self.output or self.process.poll() is not None,
-                       SETUP_S, 0.02)
+        until(f"'{text}' is printed", lambda: text in self.output or self.process.poll() is not None,
+              SETUP_S, 0.02)
         assert text in self.output, self.output
 
     def finish(self, code=0):

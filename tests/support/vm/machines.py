@@ -12,9 +12,10 @@ import subprocess
 import time
 
 from support.lab import cluster, corosync_nodes, qnetd, shipped
-from support.lab.cluster import NAMES, SOURCE, VIP, LabError, read, run, until, write
+from support.lab.cluster import NAMES, SOURCE, VIP, read, run, write
 from support.paths import TESTS
 from support.vm import accelerator, guest_agent, wdat
+from support.waiting import LabError, until
 
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too

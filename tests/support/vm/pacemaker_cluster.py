@@ -5,7 +5,8 @@ import os
 import re
 
 from support.lab.cluster import SOURCE, read
-from support.lab.watched import NAMES, until
+from support.lab.watched import NAMES
+from support.waiting import until
 
 GUEST = os.path.join(SOURCE, "tests", "bench", "guest")
 AGENTS = "/usr/lib/ocf/resource.d/btactic"

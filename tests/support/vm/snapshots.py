@@ -11,7 +11,8 @@ import pytest
 
 from support.lab import cluster
 from support.vm import guest_agent
-from support.vm.machines import DISKS, DRBD_9, NAMES, LabError, Machines, run, write
+from support.vm.machines import DISKS, DRBD_9, NAMES, Machines, run, write
+from support.waiting import LabError
 
 SNAPSHOT = "before"
 MAILS_AFTER_SNAPSHOT = 15  # half a minute's worth

@@ -7,8 +7,9 @@ import subprocess
 
 import pytest
 
-from support.drivers.netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words, until
+from support.drivers.netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words
 from support.lab import cluster
+from support.waiting import until
 
 SUITE_UID = 6997
 INIT = r"""
@@ -139,10 +140,10 @@ class Host:
             for pipe in (process.stdin, process.stdout):
                 if pipe:
                     pipe.close()
-        until(lambda: self.pids() == [], "everything on the host has ended", 20)
+        until("everything on the host has ended", lambda: self.pids() == [], 20)
         below = [entry.path for entry in os.scandir(self.cgroup) if entry.is_dir()]
         for directory in below + [self.cgroup]:
-            until(lambda at=directory: self._is_removed(at), f"{directory} is empty", 20)
+            until(f"{directory} is empty", lambda at=directory: self._is_removed(at), 20)
 
     @staticmethod
     def _is_removed(directory):

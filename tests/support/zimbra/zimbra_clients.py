@@ -15,7 +15,8 @@ import threading
 import uuid
 from typing import Any, NamedTuple, Optional
 
-from support.lab.watched import VIP, LabError
+from support.lab.watched import VIP
+from support.waiting import LabError
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
 CLONE_NEWNET = 0x40000000

@@ -10,7 +10,8 @@ import pytest
 
 from support.drbd.configuration import FENCED_9, HANDLER, configure, dump_of, fake_tool, findings
 from support.drbd.driver import Driver, Watch
-from support.drbd.nodes import BUILD, LAB, Node, Pair, wait_for
+from support.drbd.nodes import BUILD, LAB, Node, Pair
+from support.waiting import until
 
 FENCED = f"disk {{ fencing resource-and-stonith; }} handlers {{ fence-peer {HANDLER}; }}"
 
@@ -275,7 +276,7 @@ def test_a_quorum_that_outlasts_a_node_is_fine(
 def lose_module(node: Node) -> str:
     """The tools as those of DRBD 9 are then; returns where they are."""
     node.signal_kernel(signal.SIGKILL)
-    wait_for("the kernel is gone", lambda: node.run("drbdsetup", "role", "0").code == 20)
+    until("the kernel is gone", lambda: node.run("drbdsetup", "role", "0").code == 20, 10)
     failed = "echo 'Failed to modprobe drbd (No such file or directory)' >&2"
     fake_tool(node, "modprobe", "exit 1")
     fake_tool(node, "drbdsetup", f"{failed}; exit 20")
@@ -368,4 +369,4 @@ def test_what_died_on_its_way_up_is_finished(
     watching.storage(held=True)
     assert Driver(pair.a).outcome("connect") == "ok"
     watching.storage(link="Connected", disk="UpToDate")
-    wait_for("the markers are gone", lambda: pair.a.run("ls", "/run/zcsmgr").out == "")
+    until("the markers are gone", lambda: pair.a.run("ls", "/run/zcsmgr").out == "", 10)

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from support.drbd.driver import Driver, discard
-from support.drbd.nodes import wait_for
+from support.waiting import until
 
 pytestmark = pytest.mark.pair(minors=2)
 BOTH = ["r0", "r1"]
@@ -74,7 +74,7 @@ def test_what_is_lost_later_is_outdated_too(pair, b, watch):
     assert b.outcome("outdate") == "ok"
     assert disks(pair.b) == ["Outdated", "UpToDate"]
     pair.b.adm("disconnect", resource="r1")
-    wait_for("it is outdated", lambda: disks(pair.b) == ["Outdated"] * 2)
+    until("it is outdated", lambda: disks(pair.b) == ["Outdated"] * 2, 10)
     for resource in BOTH:
         pair.b.adm("connect", resource=resource)
     watching.storage(link="Connected", disk="UpToDate")
@@ -87,7 +87,7 @@ def test_an_accepted_loss_is_of_both(pair, b, watch):
     pair.a.crash()
     pair.b.wait_state("WFConnection", resource="r1")
     seen = watch(b).storage(disk="Outdated", generations_known=True)
-    wait_for("it is outdated", lambda: disks(pair.b) == ["Outdated"] * 2)
+    until("it is outdated", lambda: disks(pair.b) == ["Outdated"] * 2, 10)
     start = b.command("start", "--timeout", "20", "--number")
     wrong = pair.b.run(*start, "1")
     assert "has changed" in json.loads(wrong.out)["text"]

@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-from support.drbd import nodes
 from support.drbd.driver import Driver
 from support.manual import advice
+from support.waiting import until
 
 MOUNT = '}, { type = "filesystem"; device = "/dev/drbd0"; directory = "/mnt"; fstype = "ext4";'
 
@@ -67,7 +67,7 @@ def test_writes_wait_for_a_slow_standby(pair, active):
     pair.a.run("tc", "qdisc", "add", "dev", "eth0", "root", "tbf", "rate", "200kbit", "burst", "16k",
                "latency", "100ms", check=True)
     writer = write("{dd} bs=1M count=8 conv=fsync")
-    nodes.wait_for("the refusal", lambda: "writes to r0 wait for the standby" in obstacle(active, "--active"))
+    until("the refusal", lambda: "writes to r0 wait for the standby" in obstacle(active, "--active"), 10)
     pair.a.run("tc", "qdisc", "del", "dev", "eth0", "root", check=True)
     writer.wait(60)
     assert obstacle(active, "--active") == ""

@@ -13,9 +13,9 @@ import pytest
 from support.drbd import nodes
 from support.drbd.configuration import HANDLER, dump_of, fake_tool, findings
 from support.drbd.driver import Driver, discard
-from support.drbd.nodes import wait_for
 from support.drivers.netfs_util import Disk, write_cache
 from support.paths import SOURCE
+from support.waiting import until
 
 
 @pytest.fixture
@@ -175,7 +175,7 @@ def test_a_promotion_that_hangs_ends_before_the_deadline(pair, a):
 def test_without_the_module_nothing_is_up(pair, a):
     pair.a.signal_kernel(signal.SIGKILL)
     path = fake_tool(pair.a, "nothing", "")
-    wait_for("the kernel is gone", lambda: pair.a.run("drbdsetup", "role", "0").code == 20)
+    until("the kernel is gone", lambda: pair.a.run("drbdsetup", "role", "0").code == 20, 10)
     told = a.call("probe", path=path)
     assert told["outcome"] == "down" and "modprobe drbd" in told["text"]
     assert a.outcome("stop") == "ok"
@@ -407,7 +407,7 @@ def test_what_was_cut_short_on_its_way_up_is_finished(pair, a, watch):
         "env", f"PATH={path}:{nodes.LAB}:/usr/sbin:/usr/bin:/sbin:/bin", *command]
     pair.a.run("mkdir", "-p", "/run/zcsmgr", check=True)
     watch(first)
-    wait_for("it is half up", lambda: pair.a.run("test", "-e", "/run/half").code == 0)
+    until("it is half up", lambda: pair.a.run("test", "-e", "/run/half").code == 0, 10)
     pair.a.run("pkill", "-9", "-x", "zcsmgr-resource", check=True)
     assert pair.a.adm("cstate").out.strip() == "StandAlone"
     watching = watch(a)
@@ -541,7 +541,7 @@ def test_a_copy_does_not_give_way_once_the_order_is_over(pair, a, b, watch, kill
     if killed:
         pair.b.run("pkill", "-KILL", "zcsmgr-resource", check=True)
         watch(b)  # as the next daemon does
-        wait_for("it is taken back", lambda: pair.b.run("ls", "/run/zcsmgr").out == "")
+        until("it is taken back", lambda: pair.b.run("ls", "/run/zcsmgr").out == "", 10)
     else:
         assert json.loads(giving_way.communicate(timeout=30)[0])["outcome"] == "failed"
     pair.b.wait_state("WFConnection")
@@ -635,8 +635,8 @@ def test_a_watch_ends_with_its_tool_and_leaves_none(pair, a, watch):
     again.storage(link="Connected")
     inside = pair.a.run("pgrep", "-x", "zcsmgr-resource").out.split()
     pair.a.run("kill", "-9", *inside, check=True)
-    wait_for("the tool dies with its watch",
-             lambda: not pair.a.run("pgrep", "-f", "drbdsetup events2 r0").out)
+    until("the tool dies with its watch",
+          lambda: not pair.a.run("pgrep", "-f", "drbdsetup events2 r0").out, 10)
 
 
 def test_a_watch_whose_stream_never_comes_ends_itself(pair, a, watch):

@@ -10,8 +10,8 @@ import time
 import pytest
 
 from support.drbd import nodes, standin_checks
-from support.drbd.nodes import wait_for
 from support.drbd.standin_checks import Events, handler, is_frozen, text, written  # noqa: F401
+from support.waiting import until
 
 # Writes numbered blocks past all caches and prints the number of each that is on disk.
 WRITER = r"""
@@ -282,7 +282,7 @@ def test_a_dead_nodes_dirty_pages_do_not_reach_its_image(pair):
                check=True)
     pair.a.crash()
     before = pair.a.image().read_bytes()
-    wait_for("the node's devices go", lambda: not pair.leftovers())
+    until("the node's devices go", lambda: not pair.leftovers(), 10)
     assert pair.a.image().read_bytes() == before
 
 
@@ -305,7 +305,7 @@ def test_nothing_is_left_of_a_killed_node(pair):
     pair.a.run("mount", "/dev/drbd0", "/mnt", check=True)
     assert pair.leftovers()
     pair.a.crash()
-    wait_for("the node's devices go", lambda: not pair.leftovers())
+    until("the node's devices go", lambda: not pair.leftovers(), 10)
     pair.a.boot()
     pair.a.adm("up")
     pair.b.wait_state("Connected")
@@ -685,7 +685,7 @@ def test_an_answer_that_comes_after_the_peer_is_ignored(pair, handler):
     pair.heal()
     pair.a.wait_state("Connected", "Primary/Secondary", "UpToDate/UpToDate")
     handler.is_silent(False)
-    nodes.wait_for("the answer", lambda: "fence-peer helper returned 4" in pair.a.log())
+    until("the answer", lambda: "fence-peer helper returned 4" in pair.a.log(), 10)
     assert pair.a.state() == ("Connected", "Primary/Secondary", "UpToDate/UpToDate")
 
 
