@@ -118,7 +118,7 @@ set_tests_properties(model PROPERTIES LABELS sim ${busy})
 
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
-add_executable(zmmtactl lab/mail/zmmtactl.c)
+add_executable(zmmtactl zimbra/quick/zmmtactl.c)
 add_executable(old_kernel lab/programs/old_kernel.c)
 add_executable(enter lab/programs/enter.c)
 set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${LAB_BIN})

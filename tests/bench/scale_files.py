@@ -40,7 +40,7 @@ RESTORED_SERVER = f"""
     cp passwd restored/etc; touch restored/var/lib/zcsmgr-snapshot/facts/packages {HOME}/conf/localconfig.xml
     mkdir -p {HOME}/{{libexec,log,redolog}} {HOME}/data/{{ldap,mysql,tmp}}
     mkdir -p {HOME}/data/postfix/{{data,spool/{{pid,maildrop,public}}}}
-    install {SOURCE}/tests/vm/mail/zmfixperms {HOME}/libexec
+    install {SOURCE}/tests/zimbra/quick/daemons/zmfixperms {HOME}/libexec
     for name in bin/zm{{control,hostname}} libexec/zmsyslogsetup; do
         install <(printf '#!/bin/sh\\necho mail\\n') {HOME}/$name
     done

@@ -10,7 +10,7 @@ from support.lab.cluster import Cluster
 from support.lab.comparison import check, differences, put  # noqa: F401
 from support.lab.reloading import reloaded
 from support.manual import advice
-from support.zimbra.package_cluster import STAND_INS
+from support.zimbra.package_cluster import FAKE_TOOLS
 
 SPOOL = "/var/spool/cron/crontabs/zimbra"
 BOOT = "/etc/systemd/system/multi-user.target.wants/corosync.service"
@@ -71,8 +71,8 @@ def test_differences_are_removed_by_the_advised_commands(lab, put, installed):
     put(1, "/etc/group", lab.exec(1, "cat", "/etc/group").stdout + "mailers:x:2003:zimbra\n")
     found = differences(lab, 1)
     show, install = advice.commands(found["Zimbra's crontab"]["text"].replace("USER", "zimbra"))
-    crontab = lab.exec(1, "sh", "-c", f"{STAND_INS}/{show}").stdout
-    lab.exec(2, "sh", "-c", f'printf %s "$0" | {STAND_INS}/{install.replace("FILE", "-")}', crontab)
+    crontab = lab.exec(1, "sh", "-c", f"{FAKE_TOOLS}/{show}").stdout
+    lab.exec(2, "sh", "-c", f'printf %s "$0" | {FAKE_TOOLS}/{install.replace("FILE", "-")}', crontab)
     lab.exec(2, "sh", "-c", advice.script(found["groups of user zimbra"]["text"]) + " mailers zimbra")
     assert differences(lab, 1) == {}
 

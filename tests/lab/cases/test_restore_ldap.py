@@ -10,7 +10,7 @@ import subprocess
 
 import pytest
 
-from support.lab.cluster import LAB, PACKAGES, SOURCE, read, require_programs, write
+from support.lab.cluster import FULL_ZIMBRA, PACKAGES, SOURCE, read, require_programs, write
 from support.setup.setup_hosts import Machine
 from support.setup.surveys import path
 from support.waiting import until
@@ -114,7 +114,8 @@ class Site:
             server.install(*SITES[kind][name])
         self.masters = [server for server in self.both if server.is_master]
         first, second = self.masters[0], self.other if self.masters[0] is self.pair else self.pair
-        write(path(first, EXPORT), read(f"{LAB}/zimbra/conf/server.ldif").replace("{SERVER_NAME}", "pair"))
+        write(path(first, EXPORT),
+              read(f"{FULL_ZIMBRA}/conf/server.ldif").replace("{SERVER_NAME}", "pair"))
         first.as_zimbra(f"libexec/zmslapadd {EXPORT} && rm -f {EXPORT} && ldap start")
         first.create("cat")
         second.as_zimbra("ldap start")

@@ -11,7 +11,7 @@ from support.manual import advice, manual
 from support.setup.setup_hosts import Hosts
 from support.setup.surveys import OPEN_PAIR, SERVER, by_check, path, prepare_for_installer, python, register
 from support.waiting import until
-from support.zimbra import tiny_zimbra_install
+from support.zimbra import recovering
 from support.zimbra.description import DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS, SERVER_NAME
 from support.zimbra.release import Publisher
 
@@ -39,7 +39,7 @@ def serve(hosts, ldap_address=VIP):
     here = hosts.here
     here.shell(SERVER)
     host = types.SimpleNamespace(path=lambda name: path(here, name), run=here.namespace.run)
-    tiny_zimbra_install.install(host, "ldap", address=ldap_address)
+    recovering.install(host, "ldap", address=ldap_address)
     here.shell("su - zimbra -c 'zmcontrol startup'")
     until("slapd listens", lambda: here.shell("ss -Hltn sport = :389"), 30)
 

@@ -11,7 +11,7 @@ from support.lab.cluster import VIP, write
 from support.setup.setup_hosts import Hosts, Machine
 from support.setup.surveys import SERVER, by_check, path, python
 from support.waiting import until
-from support.zimbra import tiny_zimbra_install
+from support.zimbra import recovering
 from support.zimbra.description import SERVER_NAME
 
 LDAP, LDAP_IP = "ldap.got.com", "172.17.18.20"
@@ -60,7 +60,7 @@ class Site(Hosts):
         self.listen(self.ldap, LDAP_IP, 389, LDAP_ANSWER)
         here.shell(SERVER)
         host = types.SimpleNamespace(path=lambda name: path(here, name), run=here.namespace.run)
-        tiny_zimbra_install.install(host, *roles, address=VIP)
+        recovering.install(host, *roles, address=VIP)
         write(path(here, "/opt/zimbra/conf/localconfig.xml"),
               localconfig(ldap_url=url, ldap_master_url=url, ldap_is_master="false"))
         for machine in self.both:

@@ -6,7 +6,7 @@ import time
 import pytest
 
 from support.zimbra.driver_host import Suite, _host  # noqa: F401
-from support.zimbra.tiny_zimbra_install import arrange, install, start
+from support.zimbra.recovering import arrange, install, start
 
 TIMEOUT_S = 6
 OPTIONS = f'checks = [ "lmtp", "mysql" ]; start_timeout = {TIMEOUT_S};'

@@ -7,7 +7,7 @@ import pytest
 
 from support.waiting import until
 from support.zimbra.driver_host import Suite, _host  # noqa: F401
-from support.zimbra.tiny_zimbra_install import arrange, install, kill, start
+from support.zimbra.recovering import arrange, install, kill, start
 
 
 @pytest.mark.parametrize("role, server, failing", [

@@ -26,7 +26,8 @@ from support.waiting import LabError, until
 from support.zimbra.description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
 
 SOURCE, BUILD, PACKAGES, PROGRAMS = map(str, (paths.SOURCE, paths.BUILD, paths.PACKAGES, paths.PROGRAMS))
-LAB = os.path.dirname(PROGRAMS)
+QUICK_ZIMBRA, FULL_ZIMBRA, ZIMBRA_INSTALLER = (
+    str(paths.TESTS / "zimbra" / name) for name in ("quick", "full", "installer"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr-lab")
 VIP_FILES = "172.17.18.195"
 VIP_PINNED = "172.17.18.196"
@@ -359,7 +360,7 @@ class Cluster(Watched, Faults):
 
     def _fill_command(self, directory):
         """The command that installs Zimbra's stand-in on a new file system."""
-        return [os.path.join(LAB, "mail", "mkfs_content"), directory, BUILD]
+        return [os.path.join(QUICK_ZIMBRA, "mkfs_content"), directory, BUILD]
 
     def _format(self, image):
         run(["mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "lazy_itable_init=0", image])

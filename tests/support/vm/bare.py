@@ -127,7 +127,7 @@ class BareMachines(machines.Machines):
         with mounted(os.path.join(IMAGES, "opt.img"), self.path("opt"), "loop,ro") as content:
             run(["tar", "-C", str(content), "--numeric-owner", "--sparse", "--exclude=lost+found", "-czf",
                  str(archive), "."])
-        return Publisher(self.path("repository"), read(f"{TESTS}/vm/zmsetup"),
+        return Publisher(self.path("repository"), read(f"{TESTS}/zimbra/installer/configure-vm"),
                          {"/opt/zimbra/libexec/content.tgz": archive}, seen_as="/srv/zimbra", roles=ROLES)
 
     def _customize(self, root):

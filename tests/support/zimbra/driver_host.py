@@ -21,7 +21,7 @@ mount -t overlay overlay -o "lowerdir=$PACKAGES/postfix/usr:/usr" /usr
 mount -t overlay overlay -o "lowerdir=/etc,upperdir=$1/etc,workdir=$1/etc.work" /etc
 mkdir "$1/suite"
 mount -t tmpfs -o mode=755 suite "$1/suite"
-"$LAB/mail/mkfs_content" "$1/suite" "$BUILD"
+"$ZIMBRA/mkfs_content" "$1/suite" "$BUILD"
 mount -t overlay overlay -o "lowerdir=/opt,upperdir=$1/opt,workdir=$1/opt.work" /opt
 mkdir -p /opt/zimbra
 mount --move "$1/suite" /opt/zimbra
@@ -53,7 +53,7 @@ class Host:
              "--kill-child=KILL", "bash", "-euc", INIT, "init", self.folder],
             stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, preexec_fn=self._enter,
             env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "PACKAGES": cluster.PACKAGES,
-                 "BUILD": os.path.abspath(cluster.BUILD), "LAB": cluster.LAB})
+                 "BUILD": os.path.abspath(cluster.BUILD), "ZIMBRA": cluster.QUICK_ZIMBRA})
         assert self.holder.stdout.readline() == "ready\n"
         with open(f"/proc/{self.holder.pid}/task/{self.holder.pid}/children",
                   encoding="ascii") as file:

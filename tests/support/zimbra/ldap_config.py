@@ -5,7 +5,7 @@ zmldapenable-mmr leave: delta replication from an access log, which is database 
 import os
 from typing import Optional
 
-from support.lab.cluster import LAB, PACKAGES, read
+from support.lab.cluster import FULL_ZIMBRA, PACKAGES, read
 
 CORE_SCHEMA = f"{PACKAGES}/zimbra-servers/etc/ldap/schema/core.ldif"
 ADMIN = ("-x", "-D", "uid=zimbra,cn=admins,cn=zimbra", "-w", "lab-ldap-password")
@@ -61,7 +61,7 @@ def _consumer(provider: str) -> str:
 def config(home: str, is_master: bool = True, provider: Optional[str] = None, server_id: int = 0) -> str:
     """The LDIF for a server whose files are below `home`, as they are below /opt/zimbra. provider: the URL
     that a replica or a further master follows; server_id: of one among several masters."""
-    head, main = read(os.path.join(LAB, "zimbra", "conf", "config.ldif")).split(MAIN)
+    head, main = read(os.path.join(FULL_ZIMBRA, "conf", "config.ldif")).split(MAIN)
     head = head.replace("/opt/zimbra/lab/core.ldif", CORE_SCHEMA).replace(
         "back_mdb\n", "back_mdb\nolcModuleLoad: syncprov\nolcModuleLoad: accesslog\n")
     main = MAIN + main + (_consumer(provider) if provider else "")

@@ -13,12 +13,11 @@ import signal
 from typing import Iterator, Optional
 
 from support.lab.cgroups import pids_in
-from support.lab.cluster import LAB, PACKAGES, Cluster, read, require_programs, run, write
+from support.lab.cluster import FULL_ZIMBRA, PACKAGES, Cluster, read, require_programs, run, write
 from support.lab.watched import VIP
 from support.zimbra import ldap_config
 from support.zimbra.description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, listener
 
-STAND_IN = os.path.join(LAB, "zimbra")
 EDGE, EDGE_IP = "edge.got.com", "172.17.18.20"
 REPLICA, REPLICA_IP = "replica.got.com", "172.17.18.21"
 HOSTS = f"{EDGE_IP} {EDGE}\n{REPLICA_IP} {REPLICA}\n"
@@ -88,7 +87,7 @@ class Machine:
         os.makedirs(f"{self.home}/conf", exist_ok=True)
         if os.path.isdir(ca):
             os.symlink(ca, f"{self.home}/conf/ca")
-        run([f"{STAND_IN}/certify", "1825", "slapd", "nginx"], cwd=self.home)
+        run([f"{FULL_ZIMBRA}/certify", "1825", "slapd", "nginx"], cwd=self.home)
 
     def install_ldap(self, entries: str = "", provider: Optional[str] = None) -> None:
         data = f"{self.home}/data/ldap"
@@ -105,8 +104,8 @@ class Machine:
         etc = f"{self.home}/etc/postfix"
         write(f"{etc}/main.cf",
               MAIN_CF.format(home=self.home, name=self.name, store=SERVER_NAME, lmtp=listener("LMTP")[1]))
-        write(f"{etc}/master.cf", read(f"{STAND_IN}/conf/master.cf.in").split("amavis ")[0])
-        write(f"{etc}/dynamicmaps.cf", read(f"{STAND_IN}/conf/dynamicmaps.cf"))
+        write(f"{etc}/master.cf", read(f"{FULL_ZIMBRA}/conf/master.cf.in").split("amavis ")[0])
+        write(f"{etc}/dynamicmaps.cf", read(f"{FULL_ZIMBRA}/conf/dynamicmaps.cf"))
         write(f"{etc}/domains.cf", DOMAINS_CF.format(urls=ldap_urls))
         run(["sed", "-i", "/pass  -/d; s/1 postscreen/- smtpd/", f"{etc}/master.cf"])
         os.makedirs(f"{self.home}/spool/pid")
@@ -115,7 +114,7 @@ class Machine:
             os.chown(f"{self.home}/{folder}", POSTFIX_ID, POSTDROP_ID)
 
     def install_nginx(self) -> None:
-        main = read(f"{STAND_IN}/conf/nginx/templates/nginx.conf.main.template")
+        main = read(f"{FULL_ZIMBRA}/conf/nginx/templates/nginx.conf.main.template")
         main = re.sub("%%zimbra.*%%", "512", main.replace("%%address%%", VIP))
         os.makedirs(f"{self.home}/data/tmp/nginx")
         write(f"{self.home}/conf/nginx.conf", "load_module /usr/lib/nginx/modules/ngx_mail_module.so;\n"
@@ -234,7 +233,7 @@ class OtherServers:
         self.ldap_url = " ".join(machine.url for machine in reversed(self.machines))
 
     def _entries(self) -> str:
-        entries = read(f"{STAND_IN}/conf/server.ldif").replace("{SERVER_NAME}", SERVER_NAME)
+        entries = read(f"{FULL_ZIMBRA}/conf/server.ldif").replace("{SERVER_NAME}", SERVER_NAME)
         entries = re.sub(rf"zimbraServiceEnabled: (?!({'|'.join(MAILBOX_ROLES)})\n).*\n", "", entries)
         return (entries + _server_entry(EDGE, "ldap", "mta", "proxy") +
                 (_server_entry(REPLICA, "ldap") if self.replica else ""))
@@ -250,7 +249,7 @@ class OtherServers:
             self.replica.install_ldap(provider=self.edge.url)
 
     def mailbox_only_command(self, directory: str) -> list[str]:
-        return [f"{STAND_IN}/make_mailbox_only", directory, self.ca, self.ldap_url, self.edge.url]
+        return [f"{FULL_ZIMBRA}/make_mailbox_only", directory, self.ca, self.ldap_url, self.edge.url]
 
     def boot(self) -> None:
         self.edge.boot()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster whose nodes have real apt or dnf, each with an empty database of its own, and the installer and
-the packages of tests/zimbra. The running mail service is still that of mail/."""
+the packages of tests/zimbra. The running mail service is still the quick stand-in."""
 
 import contextlib
 import json
@@ -11,13 +11,15 @@ import stat
 import subprocess
 from typing import Any, Iterator
 
-from support.lab.cluster import BUILD, LAB, PACKAGES, Cluster, read, require_programs, write
+from support.lab.cluster import (BUILD, PACKAGES, PROGRAMS, ZIMBRA_INSTALLER, Cluster, read, require_programs,
+                                 write)
 from support.lab.stage import reset
 from support.lab.watched import NAMES
 from support.manual import manual
 from support.zimbra.release import Package, Publisher
 
-STAND_INS = os.path.join(LAB, "packages")
+FAKE_TOOLS = os.path.join(PROGRAMS, "fake_tools")
+CONFIGURE = read(f"{ZIMBRA_INSTALLER}/configure-lab")
 PRIVATE = ("etc/apt", "etc/dpkg", "etc/rpm", "var/lib/apt", "var/lib/dpkg", "var/lib/rpm", "var/cache/apt")
 UPDATE = "zcsmgr zimbra-update"
 SINGLE = "/srv/single"  # on the first node: the directories of a single server, for comparison
@@ -47,7 +49,7 @@ class PackageCluster(Cluster):
     def up(self, **options: Any) -> None:
         for layer in self.LAYERS:
             require_programs(layer)
-        self.publisher = Publisher(self.path("repository"), read(f"{STAND_INS}/configure"), kind=self.KIND,
+        self.publisher = Publisher(self.path("repository"), CONFIGURE, kind=self.KIND,
                                    roles=("zimbra-core", "zimbra-mta", "zimbra-store"))
         self.build = 4000
         self.due: list[str] = []  # the commands that the single server has yet to run
@@ -72,7 +74,7 @@ class PackageCluster(Cluster):
         write(f"{etc}/profile.d/zimbra.sh", "PATH=/opt/zimbra/bin:$PATH\n")
 
         usr = self.node_path(node, "usr")
-        shutil.copytree(STAND_INS, f"{usr}/local/bin", ignore=shutil.ignore_patterns("configure"))
+        shutil.copytree(FAKE_TOOLS, f"{usr}/local/bin")
         os.mkdir(f"{usr}/libexec")
         os.symlink(os.path.join(BUILD, "bin"), f"{usr}/libexec/zcsmgr")
         write(self.node_path(node, "usr-layers"),

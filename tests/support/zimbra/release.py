@@ -22,7 +22,7 @@ from typing import Mapping, Optional, Sequence, Union
 from support.paths import TESTS
 from support.zimbra import description
 
-STAND_IN = TESTS / "zimbra"
+INSTALLER = TESTS / "zimbra" / "installer"
 HOME = "/opt/zimbra"
 MAIN_CF = f"{HOME}/common/conf/main.cf"
 Path = Union[str, pathlib.Path]
@@ -136,7 +136,7 @@ class Publisher:
         self.number = 0
         self._url = ("copy:" if kind == "deb" else "file://") + (seen_as or str(repository))
         self._core_files = {**(core_files or {}), f"{HOME}/libexec/configure": zmsetup,
-                            f"{HOME}/libexec/zmsetup.pl": (STAND_IN / "zmsetup.pl").read_text()}
+                            f"{HOME}/libexec/zmsetup.pl": (INSTALLER / "zmsetup.pl").read_text()}
 
     def _build(self, directory: Path, packages: Sequence[Package]) -> None:
         os.makedirs(directory, exist_ok=True)
@@ -204,7 +204,7 @@ class Publisher:
             f"{HOME}/conf/crontab": f"# ZIMBRASTART\nSHELL=/bin/bash\n{job}\n# ZIMBRAEND\n",
             f"{HOME}/conf/zmlogrotate": "/var/log/zimbra.log {\n    create 0644 USER GROUP\n}\n",
             f"{HOME}/libexec/tool{self.number}": "",
-            f"{HOME}/libexec/zimbra": (STAND_IN / "zimbra.init").read_text(),
+            f"{HOME}/libexec/zimbra": (INSTALLER / "zimbra.init").read_text(),
             f"{HOME}/libexec/zmqueuelog": "#!/bin/sh\necho the job ran\n"}
         return Package("zimbra-core", version, {**files, **self._core_files},
                        ["zimbra-core-components", "zimbra-common-core-libs", "zimbra-common-mbox-conf"],
@@ -238,7 +238,8 @@ class Publisher:
         self._build(f"{directory}/packages", [*roles, keyless, self._libraries()])
         contents = "".join(f"{one.name} {' '.join(name for name in one.depends if name != 'zimbra-core')}\n"
                            for one in roles)
-        _lay_out(directory, {"/install.sh": STAND_IN / "install.sh", "/description": STAND_IN / "description",
+        _lay_out(directory, {"/install.sh": INSTALLER / "install.sh",
+                             "/description": TESTS / "zimbra" / "description",
                              "/.contents": contents, "/.version": version, "/.repository": self._url,
                              "/.BUILD_PLATFORM": self.platform})
         return number

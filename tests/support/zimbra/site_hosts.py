@@ -7,7 +7,7 @@ import pathlib
 import re
 import shutil
 
-from support.lab.cluster import PACKAGES, SOURCE, read, require_programs, run, write
+from support.lab.cluster import FULL_ZIMBRA, PACKAGES, SOURCE, read, require_programs, run, write
 from support.lab.systemd_cluster import INSTALL_S
 from support.lab.watched import VIP
 from support.setup.bare_hosts import FIRST, THIRD, BareHosts
@@ -15,7 +15,7 @@ from support.zimbra import ldap_config
 from support.zimbra.description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
 from support.zimbra.other_servers import MAILBOX_ROLES
 from support.zimbra.release import Publisher
-from support.zimbra.zimbra_cluster import PROFILES, STAND_IN
+from support.zimbra.zimbra_cluster import PROFILES
 
 HOME = "/opt/zimbra"
 EDGE = BareHosts.THIRD_NAMES.split()[0]
@@ -47,7 +47,7 @@ def _edit(path: pathlib.Path, pattern: str, replacement: str) -> None:
 
 def _directory(roles: dict[str, tuple[str, ...]]) -> str:
     """The stand-in's LDIF, with these servers in place of its single one. The hosts have no name server."""
-    entries = read(f"{STAND_IN}/conf/server.ldif").replace("Lookup: dns", "Lookup: native").split("\n\n")
+    entries = read(f"{FULL_ZIMBRA}/conf/server.ldif").replace("Lookup: dns", "Lookup: native").split("\n\n")
     single = next(entry for entry in entries if "{SERVER_NAME}" in entry)
     entries.remove(single)
     for name, own in roles.items():
@@ -83,7 +83,7 @@ class SiteHosts(BareHosts):
     def _new_tree(self, name: str) -> pathlib.Path:
         tree = pathlib.Path(self.path(name))
         tree.mkdir()
-        run([f"{STAND_IN}/mkfs_content", str(tree), PACKAGES])
+        run([f"{FULL_ZIMBRA}/mkfs_content", str(tree), PACKAGES])
         return tree
 
     def _edge_server(self) -> pathlib.Path:
@@ -107,13 +107,14 @@ class SiteHosts(BareHosts):
             cp -a {tree} {HOME}; ln -s {HOME}/common/conf /etc/postfix
             mkdir /etc/systemd/system/zimbra.service.d
             echo '{WITHOUT_PID_FILES}' >/etc/systemd/system/zimbra.service.d/pid-files.conf
-            install {SOURCE}/tests/zimbra/zimbra.init /etc/init.d/zimbra; update-rc.d zimbra defaults
+            install {SOURCE}/tests/zimbra/installer/zimbra.init /etc/init.d/zimbra
+            update-rc.d zimbra defaults
             systemctl start zimbra""")
 
     def _mailbox_server(self) -> pathlib.Path:
         """The files that the stand-in's setup unpacks."""
         tree = self._new_tree("mailbox")
-        run([f"{STAND_IN}/make_mailbox_only", str(tree), self.path("third/conf/ca"), EDGE_URL, EDGE_URL])
+        run([f"{FULL_ZIMBRA}/make_mailbox_only", str(tree), self.path("third/conf/ca"), EDGE_URL, EDGE_URL])
         return tree
 
     def _install_first(self, tree: pathlib.Path) -> None:

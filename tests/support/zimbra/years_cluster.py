@@ -10,12 +10,12 @@ import shutil
 import pexpect
 
 from support.lab import qnetd
-from support.lab.cluster import BUILD, LAB, PACKAGES, PROGRAMS, Cluster, read, run, write
+from support.lab.cluster import BUILD, PACKAGES, PROGRAMS, QUICK_ZIMBRA, Cluster, run, write
 from support.lab.systemd_cluster import INSTALL_S, MAIL, SystemdCluster
 from support.lab.watched import NAMES, VIP
 from support.manual import manual
 from support.zimbra.description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_GROUPS, ZIMBRA_ID
-from support.zimbra.package_cluster import STAND_INS
+from support.zimbra.package_cluster import CONFIGURE, FAKE_TOOLS
 from support.zimbra.release import Package, Publisher
 
 SERVERS = ("postfix", "slapd", "openssh-server")
@@ -118,7 +118,7 @@ class YearsCluster(SystemdCluster):
 
     def publish_build(self, release: int) -> None:
         """Unpacks the build of one and the same Zimbra for that release of Debian."""
-        publisher = Publisher(self.path(f"repository{release}"), read(f"{STAND_INS}/configure"),
+        publisher = Publisher(self.path(f"repository{release}"), CONFIGURE,
                               roles=("zimbra-core", "zimbra-mta", "zimbra-store"),
                               platform=f"DEBIAN{release}_64")
         publisher.publish(Package("perl", str(release)))
@@ -145,7 +145,7 @@ class YearsCluster(SystemdCluster):
         write(self.node_path(node, "upper", "etc", "hosts"),
               f"127.0.0.1 localhost\n{VIP} {SERVER_NAME} zcs-ha\n" +
               "".join(f"172.17.18.19{n} {NAMES[n - 1]}.got.com {NAMES[n - 1]}\n" for n in self.nodes))
-        shutil.copy(f"{STAND_INS}/crontab", self.node_path(node, "upper", "usr", "local", "sbin"))
+        shutil.copy(f"{FAKE_TOOLS}/crontab", self.node_path(node, "upper", "usr", "local", "sbin"))
 
     def _build(self, boot: bool) -> None:
         self.options["resources"] = self.resources
@@ -166,7 +166,7 @@ class YearsCluster(SystemdCluster):
         self.zcsmgr(1, "stop", "zimbra")
         for node, line in manual.steps("installing-zimbra", 4, 6, "manual-setup.md"):
             if line == "./install.sh":
-                self.shell(node, f"cp {LAB}/mail/zmldapctl /opt/zimbra/libexec\n"
+                self.shell(node, f"cp {QUICK_ZIMBRA}/zmldapctl /opt/zimbra/libexec\n"
                                  "sed -i '1i ldap' /opt/zimbra/conf/services")
             self.type(node, line)
         self.type(1, "zcsmgr check")

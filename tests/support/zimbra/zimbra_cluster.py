@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A cluster that runs the full stand-in for Zimbra; see zimbra/README.md."""
+"""A cluster that runs the full stand-in for Zimbra; see tests/zimbra/full/README.md."""
 
 import contextlib
 import json
@@ -10,10 +10,9 @@ import subprocess
 from typing import Any, Iterator, NamedTuple, Optional
 
 from support.lab.cgroups import read
-from support.lab.cluster import BUILD, LAB, PACKAGES, Cluster, require_programs, run, write
+from support.lab.cluster import BUILD, FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
 from support.lab.reloading import reload_with
 
-STAND_IN = os.path.join(LAB, "zimbra")
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
 OWN_NAME = "172.17.18.190 zcs-ha.got.com\n"
@@ -103,7 +102,7 @@ class ZimbraCluster(Cluster):
             super()._format(image)
 
     def _fill_command(self, directory: str) -> list[str]:
-        return [os.path.join(STAND_IN, "mkfs_content"), directory, PACKAGES, self.overlay or ""]
+        return [os.path.join(FULL_ZIMBRA, "mkfs_content"), directory, PACKAGES, self.overlay or ""]
 
     def _write_node(self, node: int) -> None:
         super()._write_node(node)
@@ -122,7 +121,7 @@ class ZimbraCluster(Cluster):
         os.symlink("nc.openbsd", f"{usr}/bin/nc")
         write(self.node_path(node, "usr-layers"),
               f"{usr}:{UNPACKED}/usr:{PACKAGES}/name-server/usr:{PACKAGES}/postfix-ldap/usr")
-        os.symlink(os.path.join(STAND_IN, "rc.local"), self.node_path(node, "rc.local"))
+        os.symlink(os.path.join(FULL_ZIMBRA, "rc.local"), self.node_path(node, "rc.local"))
         write(self.node_path(node, "knobs", "events"), "", 0o666)
         write(self.node_path(node, "knobs", "names"), OWN_NAME)
         self.set_profile(self.first_profile)

@@ -15,10 +15,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple, Optional
 
-import pymysql
-
 import directory
 import localconfig
+import pymysql
 from standin import ROOT
 
 Failure = (OSError, pymysql.Error, subprocess.SubprocessError)
