@@ -8,6 +8,8 @@ import pty
 import signal
 import subprocess
 
+from support.lab.stage import own_cluster
+
 LAB = {"mode": "fencing", "services": 2}
 
 
@@ -71,8 +73,9 @@ def test_a_firewall_on_the_active_node_refuses_it(lab):
     assert not lab.news(2, "OPERATOR_CRASH_TEST")
 
 
+@own_cluster("broken-handler")
 def test_it_fails_if_the_standby_is_promoted_only_once_its_peer_is_back(lab):
-    """The handler cannot reach the daemon, as under SELinux. This spoils the cluster, so it comes last."""
+    """The handler cannot reach the daemon, as under SELinux."""
     for node in lab.nodes:
         lab.exec(node, "sh", "-c", "sed -i 's|drbd-fence-peer|--socket /run/denied &|' /etc/drbd.d/*.res")
     lab.zcsmgr(1, "stop", "files")
@@ -89,9 +92,10 @@ def test_it_fails_if_the_standby_is_promoted_only_once_its_peer_is_back(lab):
     assert "fence-peer handler must reach zcsmgrd" in json.loads(failed.stdout)["text"]
 
 
+@own_cluster("failed-power-off")
 def test_a_power_switch_that_refuses_fails_the_test_and_interrupts_nobody(lab, mail):
-    """It fails at the prompt, after the command has checked the nodes. This is the last test: a failed
-    power-off may still act, so for a while no service moves to that node."""
+    """It fails at the prompt, after the command has checked the nodes. A failed power-off may still act, so
+    for a while no service moves to that node."""
     failures = mail.failures()
     keyboard, terminal = pty.openpty()
     with subprocess.Popen(lab.command(2, ["zcsmgr", "crash-test", "zimbra"]), stdin=terminal,

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from support.lab.cluster import Cluster, write
+from support.lab.stage import own_cluster
 from support.lab.telling import CONF, Told, telling
 from support.waiting import until
 
@@ -113,8 +114,8 @@ def test_planned_work_alerts_nobody(lab: Cluster) -> None:
             if event["level"] in ("warning", "error") and event["code"] != "SLEPT"] == []
 
 
+@own_cluster("no-fence-agents")
 def test_a_dead_active_node_in_manual_mode_is_an_error(lab: Cluster) -> None:
-    """The last test: it leaves the cluster without fence agents."""
     for node in lab.nodes:
         lab.put(node, CONF, lab.zcsmgr_conf().split("fencing = (")[0])
     lab.zcsmgr(1, "reload")

@@ -7,6 +7,7 @@ import shlex
 
 import pytest
 
+from support.lab.stage import own_cluster
 from support.lab.watched import NAMES
 from support.zimbra.description import FACTS
 from support.zimbra.package_cluster import UPDATE
@@ -162,8 +163,9 @@ def test_a_further_package_survives_the_purge_of_a_former_standby(lab, active):
     lab.type(3 - active, "test -e /opt/zimbra/further")
 
 
+@own_cluster("next-os-release")
 def test_the_build_for_another_os_release_replaces_all_packages(lab, active):
-    """The OS upgrade has left the old packages on both nodes. This test must stay the last one."""
+    """The OS upgrade has left the old packages on both nodes."""
     for release in (12, 13):
         lab.publisher.platform = f"DEBIAN{release}_64"
         lab.publisher.publish(Package("perl", str(release)))

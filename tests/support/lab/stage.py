@@ -35,6 +35,11 @@ def built(request, kind):
     lab.down()
 
 
+def own_cluster(name):
+    """Marks a test that leaves its cluster unfit for other tests. pytest builds a new one for each name."""
+    return pytest.mark.parametrize("built", [name], indirect=True)
+
+
 def reset(lab, home):
     lab.restore()
     lab.wait_settled()
