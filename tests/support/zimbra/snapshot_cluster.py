@@ -10,7 +10,7 @@ from support.lab.cluster import PACKAGES, PROGRAMS, read, require_programs, run,
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
 PATIENCE_S = 300
-PUBLISHED_S = 30  # less than a check of the nodes waits for Zimbra; tests/bench/backup_scale has the time
+PUBLISHED_S = 30  # less than a check of the nodes waits for Zimbra
 RECORDS = "/var/lib/zcsmgr-snapshot"
 ACTIVE, STANDBY = 1, 2
 READ = ("--", "ls", "/opt/zimbra")  # the shortest backup

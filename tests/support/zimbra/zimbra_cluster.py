@@ -11,7 +11,6 @@ from typing import Any, Iterator, NamedTuple, Optional
 
 from support.lab.cgroups import read
 from support.lab.cluster import BUILD, FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
-from support.lab.reloading import reload_with
 
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
@@ -127,10 +126,6 @@ class ZimbraCluster(Cluster):
         self.set_profile(self.first_profile)
 
     # ---- knobs ----------------------------------------------------------------------------
-
-    def set_start(self, start: str, settings: Optional[str] = None) -> None:
-        self.start, self.settings = start, self.settings if settings is None else settings
-        reload_with(self, self.zcsmgr_conf())
 
     def set_profile(self, profile: str, **changes: int) -> None:
         """Takes effect at once, also for what is loading."""
