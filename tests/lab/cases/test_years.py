@@ -10,6 +10,7 @@ import pytest
 
 from support.lab import qnetd
 from support.lab.cluster import PACKAGES, VIP_FILES
+from support.lab.stage import own_cluster
 from support.lab.systemd_cluster import CONFIG, example_file
 from support.lab.watched import VIP
 from support.manual import manual
@@ -145,8 +146,9 @@ def test_a_site_shutdown(lab, admin):
     procedures.a_site_shutdown(lab, admin)
 
 
+@own_cluster("one-server")
 def test_back_to_one_server(lab, admin):
-    """The active node dies with its BMC, which is the last failover."""
+    """The active node dies with its BMC."""
     dead = lab.wait_holder()
     lab.lose_power(dead)
     continue_without(lab, admin, dead)

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from support.lab import shipped
+from support.lab.stage import own_cluster
 from support.zimbra import procedures
 from support.zimbra.procedures import admin, lab, pytestmark  # noqa: F401
 from support.zimbra.years_cluster import DEVICE_SECTION, YearsCluster
@@ -35,6 +36,7 @@ def test_a_procedure(lab, admin, procedure):  # noqa: F811
     procedure(lab, admin)
 
 
+@own_cluster("one-server")
 def test_back_to_one_server(lab, admin):  # noqa: F811
     """The active node dies with its BMC, so the standby needs the command that `why` prints."""
     dead = lab.wait_holder()
