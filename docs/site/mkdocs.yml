@@ -18,54 +18,45 @@ markdown_extensions:
   - toc: {permalink: "#"}
 nav:
   - Overview: README.md
-  - Set up:
+  - Install:
       - docs/tutorial.md
       - docs/requirements.md
       - docs/setup.md
-      - docs/adopt.md
-      - docs/virtual-machines.md
-      - docs/two-sites.md
-      - docs/from-pacemaker.md
-      - docs/ansible.md
       - docs/manual-setup.md
-  - When something fails:
-      - docs/troubleshooting.md
-      - docs/restore.md
-      - docs/rollback.md
+      - docs/virtual-machines.md
+      - docs/from-pacemaker.md
+      - docs/examples.md
   - Operate:
+      - docs/troubleshooting.md
       - docs/operating.md
-      - docs/monitoring.md
-      - docs/backup.md
       - docs/zimbra.md
+      - docs/backup.md
+      - docs/monitoring.md
       - docs/changes.md
-      - docs/drbd.md
       - docs/upgrading.md
   - Understand:
       - docs/fencing.md
-      - docs/durability.md
       - docs/promises.md
-      - SECURITY.md
-      - docs/tested.md
       - docs/measurements.md
-      - docs/acceptance.md
-  - Other services and installations:
-      - docs/examples.md
-      - docs/resources.md
-      - docs/advanced.md
+      - SECURITY.md
   - Reference:
       - docs/man/zcsmgr.8.md
       - docs/man/zcsmgr.conf.5.md
       - docs/man/zcsmgrd.8.md
       - docs/man/zcsmgr-web.8.md
       - docs/json.md
-      - docs/scenarios.md
-      - docs/glossary.md
   - Develop:
       - CONTRIBUTING.md
-      - docs/dev/design.md
-      - docs/dev/fencing-rules.md
-      - docs/dev/rollback-rules.md
-      - docs/dev/zimbra-start.md
-      - docs/dev/deadlines.md
-      - docs/dev/extending.md
-      - docs/dev/simulator-tests.md
+      - Design:
+          - docs/dev/design.md
+          - docs/dev/fencing-rules.md
+          - docs/dev/rollback-rules.md
+          - docs/dev/exceptions.md
+          - docs/dev/zimbra-start.md
+          - docs/dev/deadlines.md
+          - docs/dev/extending.md
+      - Testing:
+          - docs/dev/scenarios.md
+          - docs/dev/simulator-tests.md
+          - docs/dev/acceptance.md
+          - docs/dev/benchmarks.md

@@ -40,11 +40,11 @@ def test_metrics_are_what_the_command_prints_and_prometheus_reads(daemon, web, n
         "zcsmgr_up", "zcsmgr_service_served", "zcsmgr_service_acquisitions"}
 
 
-def test_the_manual_lists_each_metric(daemon, web):
-    manual = (SOURCE / "docs" / "monitoring.md").read_text()
+def test_each_metric_keeps_its_name_and_has_a_help_line(daemon, web):
     families = web.families()
-    assert re.findall(r"^\| `(zcsmgr_\w+)", manual, re.M) == [
+    assert (SOURCE / "tests/cli/golden/metrics.txt").read_text().split() == [
         family.name + ("_total" if family.type == "counter" else "") for family in families]
+    assert [family.name for family in families if not family.documentation] == []
 
 
 def test_the_page_promises_no_failover_that_the_daemon_denies(daemon, web):

@@ -74,7 +74,7 @@ def test_the_promises_explain_each_excuse():
                            capture_output=True, text=True, timeout=DEADLINE_S, check=True)
     pairs = (CAMPAIGN.parent / "pairs").read_text()
     names = re.findall(r"excused: (.*)", shown.stdout) + re.findall(r'return "([a-z-]+)"', pairs)
-    page = (CAMPAIGN.parents[2] / "docs" / "promises.md").read_text()
+    page = (CAMPAIGN.parents[2] / "docs" / "dev" / "exceptions.md").read_text()
     assert set(re.findall(r"^\| `([a-z-]+)` \|", page, re.M)) == set(names)
 
 

@@ -110,6 +110,15 @@ def test_the_manual_is_installed_with_working_links(root: pathlib.Path) -> None:
             assert (folder / target).is_file(), f"{page.name} links to {target}"
 
 
+def test_the_pages_that_release_0_5_0_names_are_installed(root):
+    folder = in_root(root, "/usr/local/share/doc/zcsmgr")
+    for name in ("adopt ansible backup changes drbd examples fencing from-pacemaker json manual-setup "
+                 "operating requirements restore rollback scenarios setup two-sites upgrading "
+                 "virtual-machines zimbra").split():
+        assert (folder / f"{name}.md").is_file()
+    assert "(backup.md#restoring-a-lost-pair)" in (folder / "restore.md").read_text()
+
+
 def test_it_can_be_taken_away_and_leaves_the_configuration(root):
     in_root(root, "/etc/zcsmgr/zcsmgr.conf").write_text("mine")
     for line in (BUILD / "install_manifest.txt").read_text().splitlines():

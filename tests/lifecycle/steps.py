@@ -209,7 +209,7 @@ def restore(run: Run) -> str:
               "vg0": options.volume_group, "apt-get": run.first.ask("command -v apt-get || echo dnf")}
     shell = f"export RESTIC_REPOSITORY={REPOSITORY} RESTIC_PASSWORD_FILE={KEPT}/restic-password"
     run.type(run.first, f"ip address replace {run.facts['address']}")
-    for line in manual.lines("restoring-a-lost-pair", "restore.md"):
+    for line in manual.lines("restoring-a-lost-pair", "backup.md"):
         if line.startswith("id="):
             shell += "; id=" + run.once(line, lambda: run.first.ask(f"{shell}; {line}; echo $id"))
         elif line.startswith("zcsmgr setup"):

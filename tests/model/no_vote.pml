@@ -17,7 +17,7 @@
  *   - The service is started or stopped, and its node begins to write alone.
  *
  * Promises: S1, the service is not started while it runs on the peer, unless that is a guest which
- * was suspended with it (`replaced-guest` in docs/promises.md); S2 and S3, only a replica with every
+ * was suspended with it (`replaced-guest` in docs/dev/exceptions.md); S2 and S3, only a replica with every
  * acknowledged write is promoted or written to. holder.pml covers views and messages, and
  * replica_lease.pml the lengths of the waits. Here a whole lease passes in one step. A node learns
  * at once that it has lost the vote, and a guest notices every suspension that is reported as "off".

@@ -254,7 +254,7 @@ hidden int used;
 
 /* ---- the assumptions -------------------------------------------------------------------------- */
 
-/* They are the limits of docs/rollback.md. DISK_GOES_BACK_ALONE adds the step that another one
+/* They are the limits of docs/virtual-machines.md. DISK_GOES_BACK_ALONE adds the step that another one
    excludes. */
 
 /* After a snapshot, DRBD stays connected for some time. A full resync begins that time anew. */

@@ -47,7 +47,7 @@ static const char usage[] =
 	"never was\n"
 	"  --excuses       also lists the excuses that no schedule needed; with --scenario, "
 	"prints\n"
-	"                  those that each file needed. docs/promises.md explains them\n"
+	"                  those that each file needed. docs/dev/exceptions.md has them\n"
 	"  --costs         with --scenario, prints each file's downtime, full resyncs and advised\n"
 	"                  commands, and whether it needed an operator\n"
 	"  --all           prints all events, not only the important ones\n"

@@ -4,7 +4,7 @@
 
 enum {
 	CALM_MS = 90000,     /* for the cluster to get ready after its boot, or after an event */
-	SHORTEST_MS = 20000, /* of contact after a snapshot; see docs/rollback.md */
+	SHORTEST_MS = 20000, /* of contact after a snapshot; see docs/virtual-machines.md */
 };
 
 static void pass(struct generator *generator, uint64_t low_ms, uint64_t high_ms)

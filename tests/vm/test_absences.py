@@ -19,7 +19,7 @@ from support.vm.snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, saved
 
 LAB = {"mode": "recommended"}
 CONFIGURATION = "/etc/zcsmgr/zcsmgr.conf"
-UNWATCHED_S = 180 + 15  # docs/rollback.md, "Other causes of a full resync"
+UNWATCHED_S = 180 + 15  # docs/virtual-machines.md, "Other causes of a full resync"
 CHOICE_S = 3 * 20  # after a boot, an election waits 20 s for DRBD to connect
 PROMOTION_S = 3
 

@@ -21,7 +21,7 @@ EDITS = {"build-package/.*deb": f"{IMAGES}/zcsmgr.deb", "fence-agents-base, |cur
          "--size=500G": "--size=300M\n      - --link=10.77.2.0/24", "172.17.18.9$": qnetd.ADDRESS,
          "astapor=fence.*": f"astapor={FENCE[1]}", "braavos=fence.*": f"braavos={FENCE[2]}"}
 CREATE_VAULT, RUN_PLAYBOOK = (command for command, _ in
-                              transcript.commands(manual.section("run-it", "ansible.md")))
+                              transcript.commands(manual.section("ansible", "setup.md")))
 
 
 def ansible(lab, command):

@@ -86,7 +86,7 @@ def test_an_adoption_is_undone_by_hand_without_the_peer(built, before_the_adopti
     built.until("DRBD has lost the peer", lambda: built.is_disconnected(1), 120)
     mail.flows(300)
 
-    stop, wipe, release, start = manual.lines("going-back", "adopt.md")
+    stop, wipe, release, start = manual.lines("going-back", "setup.md")
     built.shell(1, stop)
     built.shell(1, f"echo yes | script -qec {shlex.quote(wipe)} /dev/null")
     built.shell(1, release)

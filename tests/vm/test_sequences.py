@@ -96,7 +96,7 @@ def test_a_node_returns_after_its_peer_was_restored_and_the_loss_was_accepted(la
 
 def test_one_node_is_restored_from_before_a_rollback_of_both(lab, active, passive, mail):
     """The snapshot has the memory of the active node, so that this returns before a failover."""
-    # docs/rollback.md, "Roll back both nodes"
+    # docs/virtual-machines.md, "Roll back both nodes"
     lab.zcsmgr(active, "stop", "zimbra", timeout=400)
     with mail.may_be_lost():
         for node in lab.nodes:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two ways in which DRBD 8.4 acknowledges a frozen write without the fence-peer handler's consent. The
-simulator, the pledge and docs/drbd.md rely on these facts."""
+simulator, the pledge and docs/troubleshooting.md rely on these facts."""
 
 import pytest
 

@@ -174,7 +174,7 @@ def test_a_volume_on_the_nodes_own_disk_is_an_error_until_it_is_moved_as_the_man
     assert "Volume second is in /srv/store2, which is not replicated" in only(check(lab), "local-data")
     assert_moves_are_refused(lab, "Volume second")
 
-    manual = pathlib.Path(SOURCE, "docs", "durability.md").read_text(encoding="utf-8")
+    manual = pathlib.Path(SOURCE, "docs", "zimbra.md").read_text(encoding="utf-8")
     steps = re.search(r"    zcsmgr maintenance on.*?maintenance off zimbra", manual, re.S)[0]
     su = 'su() { runuser -u "$2" -- bash -lc "$4"; }\n'  # PAM does not know the lab's users
     lab.exec(1, "sh", "-ec", su + steps, timeout=PATIENCE_S)

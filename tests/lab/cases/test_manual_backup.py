@@ -68,8 +68,7 @@ def test_a_backup_is_made_found_and_proved(lab):
 
     shell = f"{RESTIC}{printed('id=$(restic')}\n"
     archive = lab.enter(STANDBY, shell + "echo $id").split()[-1]
-    for line in "restic snapshots --latest 1", printed("restic snapshots --host"):
-        assert archive in lab.enter(STANDBY, RESTIC + line)
+    assert archive in lab.enter(STANDBY, RESTIC + "restic snapshots --latest 1")
     assert re.search(r"File Count: +\d{3}", lab.enter(STANDBY, shell + "restic stats $id"))
     lab.enter(STANDBY, shell + "restic restore $id --target /mnt")
     lab.enter(STANDBY, printed("runuser -u zimbra -- tar"))

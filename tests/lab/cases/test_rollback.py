@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A node's disks go back to a snapshot, as in docs/rollback.md. tests/vm/test_rollback.py has real DRBD, and
-snapshots with memory."""
+"""A node's disks go back to a snapshot, as in docs/virtual-machines.md. tests/vm/test_rollback.py has
+real DRBD, and snapshots with memory."""
 
 import filecmp
 import shutil

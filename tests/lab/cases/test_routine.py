@@ -212,7 +212,7 @@ class Routine:
     # ---- the actions ----------------------------------------------------------------------
 
     def run(self, nodes: list[int], script: str) -> None:
-        """On all of them at once. Corosync can abort when both nodes start it together (docs/operating.md).
+        """On all of them at once. Corosync can abort when both nodes start it together (troubleshooting.md).
         systemctl then fails, and the cluster must still recover by itself, at the cost in TABLE."""
         def run_on(node: int) -> None:
             try:

@@ -108,7 +108,7 @@ for action in zimbra.Standby(review, changes, here, peer, "").step().actions:
 
 
 def test_the_patches_that_the_open_source_installer_leaves_out_are_added(hosts):
-    """To the first node by the command of restore.md, and to the peer by setup."""
+    """To the first node by the command of backup.md, and to the peer by setup."""
     publisher = Publisher(hosts.folder / "repository", "", roles=["zimbra-core"])
     release = hosts.folder / "release"
     publisher.release(release)
@@ -118,7 +118,7 @@ def test_the_patches_that_the_open_source_installer_leaves_out_are_added(hosts):
         prepare_for_installer(machine)
         machine.shell(f"cd {release}; yes | ./install.sh -s; test ! -e /opt/zimbra/lib/patch-level")
     write(hosts.folder / "var/lib/zcsmgr-snapshot/facts/packages", "zimbra-core\t10.1\nzimbra-patch\t1\n")
-    command, = (line for line in manual.lines("restoring-a-lost-pair", "restore.md") if "apt-get" in line)
+    command, = (line for line in manual.lines("restoring-a-lost-pair", "backup.md") if "apt-get" in line)
     hosts.here.shell(command.replace("/root/restored", str(hosts.folder)))
     python(hosts, OPEN_PAIR + """
 for action in zimbra.Standby(review, changes, here, peer, "").step().actions:

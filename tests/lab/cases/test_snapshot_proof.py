@@ -43,6 +43,9 @@ class WithSharedDisk(SnapshotCluster):
         return self.restic(f"restic dump --host zimbra-{verdict} latest id || true").strip()
 
 
+CHANGELOG = "../packaging/changelog"  # its entry for 0.5.0 has the commands for older archives
+
+
 def manual(page, beginning):
     text = pathlib.Path(SOURCE, "docs", page).read_text(encoding="utf-8")
     return re.search(rf"^ +({re.escape(beginning)}.*)", text, re.M)[1]
@@ -66,7 +69,7 @@ def _restore(lab, tmp_path):
     def restore(verdict):
         target = lab.path(tmp_path.name)
         os.makedirs(target, exist_ok=True)  # It stands for the mounted /mnt.
-        lab.restic(f"{manual('restore.md', 'id=$(restic').replace('whole', verdict)}\n"
+        lab.restic(f"{manual('backup.md', 'id=$(restic').replace('whole', verdict)}\n"
                    f"{manual('backup.md', 'restic restore').replace('/mnt', target)}\n"
                    f"{manual('backup.md', 'runuser -u zimbra -- tar').replace('/mnt', target)}")
         return f"{target}/opt/zimbra"
@@ -115,8 +118,8 @@ def test_unmarked_archives_can_be_told_apart(lab):
     lab.ask(STANDBY, 0, "backup", "--", "bash", "-c", 'restic() { [ $1 != backup ] || set -- "$@" -e store; '
             'command restic "$@"; }; . /etc/zcsmgr/backup')
     lab.restic("restic backup --host zimbra /etc/hosts")
-    ids = re.findall(r"^([0-9a-f]{8}) ", lab.restic(manual("upgrading.md", "restic snapshots")), re.M)
-    stats = manual("upgrading.md", "restic stats")
+    ids = re.findall(r"^([0-9a-f]{8}) ", lab.restic(manual(CHANGELOG, "restic snapshots")), re.M)
+    stats = manual(CHANGELOG, "restic stats")
     counts = [int(re.search(r"Count: +(\d+)", lab.restic(f"id={one}; {stats}"))[1]) for one in ids]
     assert [count > MAILS for count in counts] == [True, True, False]
 

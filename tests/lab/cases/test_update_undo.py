@@ -178,7 +178,7 @@ def test_converted_data_is_a_refusal(lab, script, named):
              "echo \"('db.version', '118', 'db schema version'),\" >db/versions-init.sql")
     patch(lab, f"cd {HOME}; [ ! -e db ] || {script}\n")
     answer = refusal(lab, 1)
-    assert answer["code"] == "DATA_CONVERTED" and named in answer["text"] and "restore.md" in answer["text"]
+    assert answer["code"] == "DATA_CONVERTED" and named in answer["text"] and "backup.md" in answer["text"]
 
 
 def test_a_lack_of_space_is_said_before_anything_changes(lab):

@@ -71,9 +71,6 @@ def _page(path: pathlib.Path) -> tuple[str, str]:
     blocks, prose = _markdown(path.read_text(encoding="utf-8"))
     if path.name == "troubleshooting.md":  # the first column of a table quotes symptoms
         prose = re.sub(r"^\|[^|]*\|", "", prose, flags=re.M)
-    if path.name == "scenarios.md":  # tests/sim/check-scenarios covers the simulator's own language
-        blocks = "\n".join(line for line in blocks.splitlines() if re.search("zcsmgr|zcsim|tests/", line))
-        prose = " ".join(one for one in re.findall("`[^`]+`", prose) if re.search("zcsmgr|zcsim|tests/", one))
     return blocks, prose
 
 

@@ -63,7 +63,7 @@ class Case(NamedTuple):
                 f"SNAPSHOT-{self.node}{'-memory' * self.has_memory},peer-{self.peer_is}")
 
     def is_beyond_promises(self):
-        """The limits of docs/rollback.md: DRBD connects without a daemon, or the peer forgets."""
+        """The limits of docs/virtual-machines.md: DRBD connects without a daemon, or the peer forgets."""
         if 3 - self.node not in self.fault.nodes:
             return False
         is_own_fault_too = self.node in self.fault.nodes

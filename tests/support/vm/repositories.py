@@ -4,12 +4,12 @@ for them. The server's programs are those of the machines; restic's REST protoco
 
 import glob
 import os
-import pathlib
 import re
 import shutil
 import signal
 
-from support.vm.machines import IMAGES, SOURCE, read, run, write
+from support.manual.manual import section
+from support.vm.machines import IMAGES, read, run, write
 
 SERVER = "172.17.18.10"
 EXAMPLE = "/usr/share/doc/zcsmgr/examples/backup"
@@ -20,9 +20,9 @@ IN_TREE = """mount --bind "$1" "$2/srv"; mount --rbind /dev "$2/dev"
     exec chroot "$2" env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 bash -ec "$3" """
 
 
-def manual(page, program):
-    """The indented commands of a page that run the program."""
-    text = pathlib.Path(SOURCE, "docs", page).read_text(encoding="utf-8")
+def manual(anchor, program):
+    """The indented commands that run the program, in a section of docs/backup.md."""
+    text = section(anchor, "backup.md")
     return re.findall(rf"^ {{4,}}((?:.*[( ])?{program} .*)$", text, re.M)
 
 
@@ -84,11 +84,12 @@ class Repository:
 
     def chosen(self):
         """The archive that the restore would take."""
-        return self.shell(f"{manual('restore.md', self.program)[1]}; echo $id").strip()
+        return self.shell(f"{manual('restoring-a-lost-pair', self.program)[1]}; echo $id").strip()
 
     def restored(self, script):
         """Runs the script after the restore's commands."""
-        return self.shell("{\n" + "\n".join(manual("restore.md", self.program)) + f"\n}} >&2\n{script}")
+        commands = "\n".join(manual("restoring-a-lost-pair", self.program))
+        return self.shell("{\n" + commands + f"\n}} >&2\n{script}")
 
 
 class Restic(Repository):
@@ -104,7 +105,7 @@ class Restic(Repository):
         return {"repository": f"{self.URL}\n", "password": "secret\n"}
 
     def create(self, node):
-        self.lab.exec(node, "sh", "-c", manual("backup.md", "restic")[0], timeout=600)
+        self.lab.exec(node, "sh", "-c", manual("back-up", "restic")[0], timeout=600)
 
     def archives(self):
         return self.shell("restic snapshots --no-lock --json --host zimbra").count('"short_id"')

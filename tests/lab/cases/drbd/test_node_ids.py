@@ -57,6 +57,13 @@ def test_missing_ids_are_a_warning_with_those_in_force(pair: Pair) -> None:
         assert found(node) == []
 
 
+def test_the_upgrade_steps_find_a_file_without_ids(pair: Pair) -> None:
+    line = "grep node-id /etc/drbd.d/*.res"
+    assert len(pair.a.run("sh", "-c", line).out.splitlines()) == len(pair.nodes)
+    remove_ids(pair.a, KEEPING)
+    assert pair.a.run("sh", "-c", line).out == ""
+
+
 def test_ids_in_a_comment_or_in_another_resource_do_not_count(pair: Pair) -> None:
     def other(number: int) -> str:
         hosts = "".join(f"on {node.name} {{ {node.node_id()}address {node.ip}:779{number}; }}\n"
