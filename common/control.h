@@ -75,7 +75,6 @@
 #define ZCSMGR_CONTROL_H
 
 #include <jansson.h>
-#include <stdint.h>
 
 #define CONTROL_SOCKET "/run/zcsmgr/zcsmgr.sock"
 

@@ -2,7 +2,6 @@
 #include "config_settings.h"
 
 #include <net/if.h>
-#include <netinet/in.h>
 #include <string.h>
 
 /* ---- extra checks --------------------------------------------------------------------------- */

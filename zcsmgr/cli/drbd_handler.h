@@ -6,8 +6,6 @@
 #ifndef ZCSMGR_CLI_DRBD_HANDLER_H
 #define ZCSMGR_CLI_DRBD_HANDLER_H
 
-#include <stdbool.h>
-
 /*
  * Asks the daemon for the state of a peer of the resource in $DRBD_RESOURCE (with DRBD 9: the
  * peer in $DRBD_PEER_NODE_ID), and returns its answer as the exit code: 3 to 7, see fence-peer in

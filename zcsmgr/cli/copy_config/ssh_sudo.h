@@ -4,7 +4,6 @@
 #define ZCSMGR_CLI_SSH_SUDO_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "cli.h"
 

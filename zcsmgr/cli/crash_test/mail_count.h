@@ -16,7 +16,6 @@
 #define ZCSMGR_CLI_MAIL_COUNT_H
 
 #include <jansson.h>
-#include <sys/types.h>
 
 #include "cli.h"
 #include "config.h"

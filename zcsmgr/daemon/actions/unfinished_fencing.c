@@ -7,7 +7,6 @@
 
 #include "clocks.h"
 #include "field.h"
-#include "names.h"
 #include "stamp.h"
 
 enum { REMEMBERED_S = 3600 };

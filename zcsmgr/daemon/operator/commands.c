@@ -7,7 +7,6 @@
 #include "clocks.h"
 #include "control.h"
 #include "field.h"
-#include "names.h"
 #include "readiness.h"
 #include "records.h"
 #include "resource_complaints.h"

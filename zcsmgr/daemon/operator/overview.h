@@ -12,7 +12,6 @@
 #include "resource_complaints.h"
 #include "self_fencing.h"
 #include "starts.h"
-#include "state_file.h"
 #include "users.h"
 
 struct overview {

@@ -9,7 +9,6 @@
 #include "digest.h"
 #include "explain.h"
 #include "field.h"
-#include "names.h"
 #include "records.h"
 #include "topics.h"
 

@@ -31,7 +31,6 @@
 #ifndef ZCSMGR_STATE_SLOT_H
 #define ZCSMGR_STATE_SLOT_H
 
-#include <stddef.h>
 #include <stdint.h>
 
 #include "boot.h"

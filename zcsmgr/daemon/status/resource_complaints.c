@@ -5,7 +5,6 @@
 
 #include "facts.h"
 #include "field.h"
-#include "names.h"
 #include "situation.h"
 
 enum { KEY_SIZE = 16 };

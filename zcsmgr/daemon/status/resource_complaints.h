@@ -9,10 +9,8 @@
 
 #include <jansson.h>
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
-#include "core.h"
 #include "peer_message.h"
 
 struct situation;

@@ -8,7 +8,6 @@
 #define ZCSMGR_CHECK_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "check_report.h"

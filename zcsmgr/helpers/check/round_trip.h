@@ -4,8 +4,6 @@
 #ifndef ZCSMGR_ROUND_TRIP_H
 #define ZCSMGR_ROUND_TRIP_H
 
-#include <stddef.h>
-
 enum {
 	ROUND_TRIP_WAN_MS = 5,	/* from here on, nodes in one network count as two sites too */
 	ROUND_TRIP_FAR_MS = 50, /* beyond this, synchronous replication is not sensible */

@@ -5,7 +5,6 @@
 #define ZCSMGR_AGENT_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

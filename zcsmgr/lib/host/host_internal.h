@@ -3,7 +3,6 @@
 #ifndef ZCSMGR_HOST_INTERNAL_H
 #define ZCSMGR_HOST_INTERNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "host.h"

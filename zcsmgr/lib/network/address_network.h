@@ -4,7 +4,6 @@
 #define ZCSMGR_ADDRESS_NETWORK_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "address_netlink.h"
 #include "config.h"

@@ -8,7 +8,6 @@
 #ifndef ZCSMGR_PROCESS_H
 #define ZCSMGR_PROCESS_H
 
-#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>

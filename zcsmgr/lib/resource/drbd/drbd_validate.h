@@ -5,7 +5,6 @@
 #define ZCSMGR_DRBD_VALIDATE_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 enum { DRBD_PROBLEM_SIZE = 768 };
 
