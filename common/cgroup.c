@@ -10,6 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cleanup.h"
+
 enum { DEPTH = 8 }; /* of the cgroups that a service may create below its own */
 
 int cgroup_join(char *path, size_t size, const char *directory, const char *name)
@@ -55,7 +57,7 @@ static int visit_members(const char *path, bool (*visit)(pid_t pid, void *data),
 {
 	char procs[CGROUP_PATH_SIZE], line[32];
 	int result = 0;
-	FILE *file;
+	auto_fclose FILE *file = NULL;
 
 	if (cgroup_join(procs, sizeof(procs), path, "cgroup.procs") != 0)
 		return -1;
@@ -70,7 +72,6 @@ static int visit_members(const char *path, bool (*visit)(pid_t pid, void *data),
 	}
 	if (ferror(file))
 		result = unless_gone();
-	fclose(file);
 	return result;
 }
 
@@ -86,7 +87,7 @@ static int visit_tree(const char *path, const char *except, unsigned depth,
 	int result = visit_members(path, visit, data);
 	char below[CGROUP_PATH_SIZE];
 	struct dirent *entry;
-	DIR *directory;
+	auto_closedir DIR *directory = NULL;
 
 	if (result != 0 || depth == 0)
 		return result;
@@ -98,7 +99,6 @@ static int visit_tree(const char *path, const char *except, unsigned depth,
 			result = cgroup_join(below, sizeof(below), path, entry->d_name) != 0
 					 ? -1
 					 : visit_tree(below, NULL, depth - 1, visit, data);
-	closedir(directory);
 	return result;
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "text.h"
 
 enum { KERNEL_THREAD = 0x00200000 /* PF_KTHREAD in the flags of /proc/PID/stat */ };
@@ -138,7 +139,7 @@ FILE *proc_open_at(int process, const char *file)
 bool proc_has_line_at(int process, const char *file, bool (*matches)(const char *line, void *data),
 		      void *data)
 {
-	FILE *stream = proc_open_at(process, file);
+	auto_fclose FILE *stream = proc_open_at(process, file);
 	char line[8192];
 	bool begins = true;
 	bool found = false;
@@ -148,8 +149,6 @@ bool proc_has_line_at(int process, const char *file, bool (*matches)(const char 
 		begins = strchr(line, '\n') !=
 			 NULL; /* otherwise the next piece continues this line */
 	}
-	if (stream)
-		fclose(stream);
 	return found;
 }
 

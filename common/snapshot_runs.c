@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "clocks.h"
 #include "field.h"
 #include "text.h"
@@ -71,14 +72,14 @@ json_t *snapshot_runs_merge(const json_t *one, const json_t *other)
 static void replace(int directory, const char *path, const json_t *record)
 {
 	static const char temporary[] = ".adopted";
-	int fd = openat(directory, temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+	auto_close int fd =
+		openat(directory, temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 
 	if (fd < 0)
 		return;
 	if (json_dumpfd(record, fd, 0) != 0 || fchmod(fd, 0644) != 0 ||
 	    renameat(directory, temporary, AT_FDCWD, path) != 0)
 		unlinkat(directory, temporary, 0);
-	close(fd);
 }
 
 static bool lock(int directory)
@@ -100,7 +101,7 @@ json_t *snapshot_runs_adopt(const char *directory, const char *service, const ch
 	json_auto_t *own = NULL;
 	json_t *merged;
 	bool may_write;
-	int fd;
+	auto_close int fd = -1;
 
 	if (mkdir(directory, 0755) == 0)
 		chmod(directory, 0755); /* whatever the umask is */
@@ -110,8 +111,6 @@ json_t *snapshot_runs_adopt(const char *directory, const char *service, const ch
 	merged = snapshot_runs_merge(own, record);
 	if (may_write && merged && !json_equal(merged, own))
 		replace(fd, path, merged);
-	if (fd >= 0)
-		close(fd);
 	return merged;
 }
 

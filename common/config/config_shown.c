@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "all_bytes.h"
+#include "cleanup.h"
 #include "config_settings.h"
 #include "config_syntax.h"
 #include "harmless.h"
@@ -154,14 +155,12 @@ char *config_shown_text(const char *path, const char *bytes, size_t size, json_t
 
 char *config_shown(const char *path, json_t *secrets)
 {
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	auto_close int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	char *bytes = malloc(CONFIG_FILE_SIZE), *shown;
 	ssize_t size = fd >= 0 && bytes ? read_all(fd, bytes, CONFIG_FILE_SIZE) : -1;
 
 	shown = size < 0 ? strdup(strerror(errno))
 			 : config_shown_text(path, bytes, (size_t)size, secrets);
-	if (fd >= 0)
-		close(fd);
 	free(bytes);
 	return shown;
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The verb alert-test: runs the alert commands of zcsmgr.conf on this node, without the daemon. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "alert.h"
+#include "cleanup.h"
 #include "cli.h"
 #include "clocks.h"
 #include "config_load.h"
@@ -39,7 +39,7 @@ enum cli_exit alert_test_verb(const struct cli_options *options, char **argument
 {
 	const char *path = options->config ? options->config : CONFIG;
 	struct config_error refused;
-	struct config *config = config_load(path, NULL, &refused);
+	auto_free struct config *config = config_load(path, NULL, &refused);
 	json_auto_t *results = json_array();
 	bool all = true;
 
@@ -47,13 +47,11 @@ enum cli_exit alert_test_verb(const struct cli_options *options, char **argument
 	if (!config || config->alert_count == 0) {
 		output_error("%s%s", config ? path : refused.text,
 			     config ? " has no 'alerts'; see `man zcsmgr.conf`" : "");
-		free(config);
 		return CLI_FAILED;
 	}
 	for (unsigned i = 0; i < config->alert_count; i++)
 		all = try_command(&config->alerts[i], options, results) && all;
 	if (options->json)
 		field_print(stdout, results, false);
-	free(config);
 	return all ? CLI_DONE : CLI_FAILED;
 }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "all_bytes.h"
+#include "cleanup.h"
 #include "http.h"
 #include "version.h"
 
@@ -39,7 +40,7 @@ static void print_usage(FILE *out)
 static char *read_file(const char *path)
 {
 	char *text = calloc(1, FILE_SIZE);
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	auto_close int fd = open(path, O_RDONLY | O_CLOEXEC);
 	ssize_t size = text && fd >= 0 ? read_all(fd, text, FILE_SIZE) : -1;
 
 	if (size < 0 || size == FILE_SIZE) {
@@ -48,8 +49,6 @@ static char *read_file(const char *path)
 		free(text);
 		text = NULL;
 	}
-	if (fd >= 0)
-		close(fd);
 	return text;
 }
 

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "all_bytes.h"
+#include "cleanup.h"
 #include "config.h"
 #include "drbd_tool.h"
 #include "field.h"
@@ -103,7 +104,7 @@ static const char *missing(const char *path)
 static json_t *read_file(const char *path)
 {
 	json_t *file = json_pack("{s:s}", "path", path);
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	auto_close int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 
 	if (fd >= 0)
 		read_content(file, fd);
@@ -111,8 +112,6 @@ static json_t *read_file(const char *path)
 		json_object_set_new(file, "missing", json_string(missing(path)));
 	else
 		json_object_set_new(file, "problem", json_string(strerror(errno)));
-	if (fd >= 0)
-		close(fd);
 	return file;
 }
 
@@ -139,18 +138,16 @@ int config_files_drbd_version(void)
 /* The file is synced before it is renamed. */
 static int write_new(const char *path, mode_t mode, const char *bytes, size_t size)
 {
-	int fd, result;
+	auto_close int fd = -1;
 
 	unlink(path); /* left by an interrupted attempt */
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -1;
 	errno = write_all(fd, bytes, size);
-	result = errno == 0 && fchown(fd, 0, 0) == 0 && fchmod(fd, mode) == 0 && fsync(fd) == 0
-			 ? 0
-			 : -1;
-	close(fd);
-	return result;
+	if (errno != 0 || fchown(fd, 0, 0) != 0 || fchmod(fd, mode) != 0)
+		return -1;
+	return fsync(fd);
 }
 
 /* The old file may have been world-readable, and contains the same secrets. */

@@ -2,9 +2,9 @@
 #include "config_layout.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "cleanup.h"
 #include "cli.h"
 #include "config_list.h"
 #include "config_load.h"
@@ -93,7 +93,7 @@ int config_layout_print(const char *path, const char *node)
 {
 	struct config_error error;
 	struct config_list list = {.paths = NULL};
-	struct config *config = config_load(path, node, &error);
+	auto_free struct config *config = config_load(path, node, &error);
 	bool valid = config && config_list_find(&list, &error);
 	json_auto_t *layout = valid ? describe_config(config, list.paths) : NULL;
 
@@ -103,6 +103,5 @@ int config_layout_print(const char *path, const char *node)
 		fprintf(stderr, "%s\n", valid ? "a name in zcsmgr.conf is not UTF-8" : error.text);
 	json_decref(list.paths);
 	json_decref(list.left_out);
-	free(config);
 	return layout ? CLI_DONE : CLI_FAILED;
 }

@@ -2,11 +2,11 @@
 #include "config_list.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "config_guard.h"
 #include "config_load.h"
 #include "drbd_tool.h"
@@ -122,7 +122,7 @@ static void add_commands(struct config_list *list, const struct config *config)
 bool config_list_find(struct config_list *list, struct config_error *refused)
 {
 	struct config_error error;
-	struct config *config;
+	auto_free struct config *config = NULL;
 	bool known;
 
 	*list = (struct config_list){.paths = json_pack("[s, s, s]", CONFIG_LIST_COROSYNC,
@@ -140,6 +140,5 @@ bool config_list_find(struct config_list *list, struct config_error *refused)
 	}
 	known = add_resources(list, config, refused);
 	add_commands(list, config);
-	free(config);
 	return known;
 }

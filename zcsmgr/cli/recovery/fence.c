@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The verb fence: shows what runs on the node, and asks for confirmation. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "cli.h"
 #include "client.h"
 #include "config_load.h"
@@ -15,12 +15,10 @@
 static bool may_have_agent(const json_t *status, const char *name)
 {
 	struct config_error unreadable;
-	struct config *config = config_load(field_text(json_object_get(status, "config"), "path"),
-					    NULL, &unreadable);
-	bool may = !config || config_find_fencing(config, name);
+	auto_free struct config *config = config_load(
+		field_text(json_object_get(status, "config"), "path"), NULL, &unreadable);
 
-	free(config);
-	return may;
+	return !config || config_find_fencing(config, name);
 }
 
 enum cli_exit fence_verb(const struct cli_options *options, char **arguments)

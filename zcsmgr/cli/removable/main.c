@@ -39,8 +39,7 @@ int main(int argc, char **argv)
 {
 	const struct cli_options options = {.socket = argc > 1 ? argv[1] : CONTROL_SOCKET};
 	enum cli_exit failure = CLI_FAILED;
-	json_t *status;
-	bool needed;
+	json_auto_t *status = NULL;
 
 	if (access(options.socket, F_OK) != 0)
 		return 0; /* no daemon is running */
@@ -51,7 +50,5 @@ int main(int argc, char **argv)
 		refuse("the services", "the daemon does not answer");
 		return 1;
 	}
-	needed = is_needed(status);
-	json_decref(status);
-	return needed;
+	return is_needed(status);
 }

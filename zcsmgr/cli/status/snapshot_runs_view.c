@@ -23,7 +23,7 @@ static void ensure_warning(json_t *attention, const char *service, const char *t
 static void add_run(json_t *status, json_t *service, const char *kind)
 {
 	const char *name = field_text(service, "name");
-	json_t *record = snapshot_runs_read(SNAPSHOT_RUNS_DIRECTORY, name, kind);
+	json_auto_t *record = snapshot_runs_read(SNAPSHOT_RUNS_DIRECTORY, name, kind);
 	char text[SNAPSHOT_RUN_TEXT_SIZE];
 	double now = wall_time();
 
@@ -34,7 +34,6 @@ static void add_run(json_t *status, json_t *service, const char *kind)
 	}
 	if (snapshot_runs_problem(record, name, kind, now, text))
 		ensure_warning(json_object_get(status, "attention"), name, text);
-	json_decref(record);
 }
 
 void snapshot_runs_view_add(json_t *status)

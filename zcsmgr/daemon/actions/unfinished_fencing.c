@@ -63,8 +63,8 @@ static double seconds(const struct timespec *time)
 
 void unfinished_fencing_recall(const struct context *context)
 {
-	json_t *records = journal_history(context->journal, NULL, JOURNAL_RECORDS,
-					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
+	json_auto_t *records = journal_history(context->journal, NULL, JOURNAL_RECORDS,
+					       JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 
 	array_each(node, context->settings.nodes, context->settings.node_count) {
 		double since = wall_time() - REMEMBERED_S;
@@ -80,5 +80,4 @@ void unfinished_fencing_recall(const struct context *context)
 		if (unfinished_fencing_in(records, node->name, since, left_off))
 			core_left_off(context->core, node->nodeid);
 	}
-	json_decref(records);
 }

@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
+
 struct stamp {
 	struct job job;
 	char path[STAMP_PATH_SIZE];
@@ -24,12 +26,10 @@ static void run_write(struct job *job)
 	const struct timespec time = {.tv_sec = seconds,
 				      .tv_nsec = (long)((stamp->time - (double)seconds) * 1e9)};
 	const struct timespec times[2] = {time, time};
-	int fd = open(stamp->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	auto_close int fd = open(stamp->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 
 	if (fd < 0 || futimens(fd, times) != 0 || fsync(fd) != 0)
 		stamp->error = errno;
-	if (fd >= 0)
-		close(fd);
 }
 
 static void write_done(struct job *job)

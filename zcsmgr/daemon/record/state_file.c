@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #include "all_bytes.h"
+#include "cleanup.h"
 #include "clocks.h"
 #include "state_slot.h"
 #include "worker.h"
@@ -173,14 +174,11 @@ static int load(struct state_file *state_file, char *text, size_t size)
 
 static int sync_directory(const char *directory)
 {
-	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int result;
+	auto_close int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
 	if (fd < 0)
 		return -1;
-	result = fsync(fd);
-	close(fd);
-	return result;
+	return fsync(fd);
 }
 
 /* All slots are written, so that later writes need no more room on the disk. */

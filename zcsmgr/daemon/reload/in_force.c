@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "all_bytes.h"
+#include "cleanup.h"
 #include "config_load.h"
 #include "node_list.h"
 #include "records.h"
@@ -21,7 +22,7 @@ enum { STOPPED_BY_OPERATOR = 1 }; /* the value of the intent `stopped` */
 /* Only a regular file is opened: opening a device may have effects. */
 void in_force_read(const char *path, struct file_version *version)
 {
-	struct config *config = NULL;
+	auto_free struct config *config = NULL;
 	struct config_error error;
 	ssize_t size = -1;
 	int fd;
@@ -46,7 +47,6 @@ void in_force_read(const char *path, struct file_version *version)
 	version->valid = true;
 	version->size = (size_t)size;
 	memcpy(version->digest, config->digest, sizeof(version->digest));
-	free(config);
 }
 
 static void drop_text(struct file_version *version)
@@ -70,15 +70,13 @@ static void copy_path(const struct context *context, const char *suffix,
 /* Returns 0 or an error number. The file has the passwords of the fence agents. */
 static int write_private(const char *path, const struct file_version *version)
 {
-	int fd, error;
+	auto_close int fd = -1;
 
 	unlink(path);
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return errno;
-	error = write_all(fd, version->text, version->size);
-	close(fd);
-	return error;
+	return write_all(fd, version->text, version->size);
 }
 
 /* The run directory is in memory, so this does not block. No copy is better than an outdated

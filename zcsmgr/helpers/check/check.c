@@ -11,6 +11,7 @@
 #include "agent_memory.h"
 #include "cgroup_tree.h"
 #include "check_subjects.h"
+#include "cleanup.h"
 #include "config_digest.h"
 #include "config_guard.h"
 #include "config_load.h"
@@ -93,11 +94,9 @@ void check_all(struct check *check)
 static bool is_named(const char *config_path, const char *node)
 {
 	struct config_error error;
-	struct config *config = config_load(config_path, NULL, &error);
-	bool named = config && config_serves(config, node);
+	auto_free struct config *config = config_load(config_path, NULL, &error);
 
-	free(config);
-	return named;
+	return config && config_serves(config, node);
 }
 
 /* The daemon gets its node name from Corosync. Without Corosync, use the host name, with or without

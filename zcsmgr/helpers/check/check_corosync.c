@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Queries Corosync, and checks its node names, votes, links and quorum against zcsmgr.conf. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "check_subjects.h"
+#include "cleanup.h"
 #include "cmap_adapter.h"
 #include "links_adapter.h"
 #include "qdevice_adapter.h"
@@ -149,11 +149,10 @@ static void query_links(const struct cluster_info *info, struct cluster_redundan
 /* That is Corosync's default. */
 static bool uses_syslog(cmap_handle_t cmap)
 {
-	char *value = NULL;
+	auto_free char *value = NULL;
 	bool is_off = cmap_get_string(cmap, "logging.to_syslog", &value) == CS_OK &&
 		      strcmp(value, "no") == 0;
 
-	free(value);
 	return !is_off;
 }
 

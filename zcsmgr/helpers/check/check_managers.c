@@ -7,11 +7,11 @@
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "boot_unit.h"
 #include "check_subjects.h"
+#include "cleanup.h"
 #include "host.h"
 #include "proc.h"
 
@@ -84,15 +84,12 @@ static const struct resource_config *read_file(const struct check *check,
 					       const struct manager *manager, const char *path)
 {
 	const struct resource_config *found = NULL;
-	FILE *file = fopen(path, "re");
-	char *line = NULL;
+	auto_fclose FILE *file = fopen(path, "re");
+	auto_free char *line = NULL;
 	size_t size = 0;
 
 	while (file && !found && getline(&line, &size, file) > 0)
 		found = find_ours(check, manager, line);
-	free(line);
-	if (file)
-		fclose(file);
 	return found;
 }
 

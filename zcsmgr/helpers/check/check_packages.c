@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "check_subjects.h"
+#include "cleanup.h"
 #include "field.h"
 #include "host.h"
 #include "host_packages.h"
@@ -103,12 +104,9 @@ static void report_difference(int fd, const char *name, const char *on_replica, 
 
 static json_t *load(const char *path)
 {
-	int file = user_file_open(path, O_RDONLY);
-	json_t *content = json_loadfd(file, 0, NULL);
+	auto_close int file = user_file_open(path, O_RDONLY);
 
-	if (file >= 0)
-		close(file);
-	return content;
+	return json_loadfd(file, 0, NULL);
 }
 
 /* An undo leaves the newer packages on the nodes. Gives `node` the replica's versions in their

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "query_change.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "check_subjects.h"
+#include "cleanup.h"
 #include "config_guard.h"
 #include "config_load.h"
 #include "host.h"
@@ -45,14 +45,12 @@ static json_t *compare_stacks(const struct config *in_force, const struct config
 json_t *query_change_stacks(const char *in_force_path, const char *edited_path)
 {
 	struct config_error error;
-	struct config *in_force = config_load(in_force_path, NULL, &error);
-	struct config *edited = in_force ? config_load(edited_path, NULL, &error) : NULL;
+	auto_free struct config *in_force = config_load(in_force_path, NULL, &error);
+	auto_free struct config *edited = in_force ? config_load(edited_path, NULL, &error) : NULL;
 	json_t *answer = edited ? compare_stacks(in_force, edited) : NULL;
 
 	if (!edited)
 		fprintf(stderr, "%s\n", error.text);
-	free(in_force);
-	free(edited);
 	return answer;
 }
 

@@ -3,10 +3,10 @@
 #include "query_drbd.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
 
+#include "cleanup.h"
 #include "config_load.h"
 #include "drbd_near.h"
 #include "program.h"
@@ -82,7 +82,7 @@ json_t *query_drbd(const char *resource, int volume, const char *config_path)
 {
 	static char dump[DUMP_SIZE];
 	struct config_error error;
-	struct config *config = config_load(config_path, NULL, &error);
+	auto_free struct config *config = config_load(config_path, NULL, &error);
 	struct drbd_events events;
 	json_t *state = NULL;
 
@@ -96,6 +96,5 @@ json_t *query_drbd(const char *resource, int volume, const char *config_path)
 			"cannot read the state of %s: `drbdsetup events2 --now %s` hangs, or its "
 			"output is incomplete or too large. See `dmesg`\n",
 			resource, resource);
-	free(config);
 	return state;
 }

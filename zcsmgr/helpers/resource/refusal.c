@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "resource_helper.h"
 
 /* PROC_PID_INIT_INO in Linux's include/linux/proc_ns.h. */
@@ -20,14 +21,13 @@ pid_t resource_daemon_pid(const char *root, const char *run_directory)
 	struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
 	char path[2 * CONFIG_PATH_SIZE];
 	bool locked;
-	int fd;
+	auto_close int fd = -1;
 
 	snprintf(path, sizeof(path), "%s%s/zcsmgr.pid", root, run_directory);
 	fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return -1;
 	locked = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-	close(fd);
 	return locked ? MAX(lock.l_pid, 0) : -1;
 }
 
@@ -39,14 +39,12 @@ static bool daemon_runs(const char *root, const char *run_directory)
 /* A service outlives its daemon. Corosync's abstract socket shows in its network namespace. */
 static bool corosync_runs(void)
 {
-	FILE *sockets = fopen("/proc/net/unix", "re");
+	auto_fclose FILE *sockets = fopen("/proc/net/unix", "re");
 	char line[256];
 	bool found = false;
 
 	while (sockets && !found && fgets(line, sizeof(line), sockets))
 		found = strstr(line, " @cpg") != NULL;
-	if (sockets)
-		fclose(sockets);
 	return found;
 }
 

@@ -7,13 +7,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cleanup.h"
+
 enum { LINE_SIZE = 1024 };
 
 /* Combines the whole file, since it is not known which part of it is random. */
 void host_key_read(struct host_key *key, const char *path)
 {
 	uint64_t block[2] = {0};
-	FILE *file = fopen(path, "re");
+	auto_fclose FILE *file = fopen(path, "re");
 
 	*key = (struct host_key){0};
 	while (file && fread(block, 1, sizeof(block), file) > 0) {
@@ -22,8 +24,6 @@ void host_key_read(struct host_key *key, const char *path)
 		key->secret = true;
 		memset(block, 0, sizeof(block));
 	}
-	if (file)
-		fclose(file);
 }
 
 static uint64_t rotate(uint64_t word, unsigned bits)

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
-#include <unistd.h>
 
+#include "cleanup.h"
 #include "host_internal.h"
 #include "program.h"
 
@@ -18,7 +18,7 @@ enum { OUTPUT_SIZE = 128 * 1024, DPKG_NO_MATCH = 1 };
 /* Whether dnf's list has the entry, which is NAME-EPOCH:VERSION-RELEASE.* */
 static bool is_locked(const char *entry)
 {
-	FILE *file = fopen(VERSION_LOCKS, "re");
+	auto_fclose FILE *file = fopen(VERSION_LOCKS, "re");
 	char line[256], word[256];
 	bool found = false;
 
@@ -26,7 +26,6 @@ static bool is_locked(const char *entry)
 		return false;
 	while (!found && fgets(line, sizeof(line), file))
 		found = sscanf(line, "%255s", word) == 1 && strcmp(word, entry) == 0;
-	fclose(file);
 	return found;
 }
 
@@ -68,12 +67,9 @@ static bool query(struct host_packages *packages, const char *const *argv)
    Berkeley DB, a query would take that rpm for dead, and free its locks in the database. */
 static bool query_unless_updating(struct host_packages *packages, const char *const *argv)
 {
-	int lock = open(QUERY_LOCK, O_RDONLY | O_CLOEXEC);
-	bool answered = (lock < 0 || flock(lock, LOCK_SH | LOCK_NB) == 0) && query(packages, argv);
+	auto_close int lock = open(QUERY_LOCK, O_RDONLY | O_CLOEXEC);
 
-	if (lock >= 0)
-		close(lock);
-	return answered;
+	return (lock < 0 || flock(lock, LOCK_SH | LOCK_NB) == 0) && query(packages, argv);
 }
 
 bool host_packages_read(struct host_packages *packages)

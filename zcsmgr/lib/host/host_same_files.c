@@ -7,7 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
+
+#include "cleanup.h"
 
 enum { BLOCK_SIZE = 4096, BLOCKS = 4096 }; /* of a file beyond 16 MiB, only the size counts */
 
@@ -20,8 +21,7 @@ static bool add_content(const struct host_key *key, int place, uint64_t *digest)
 	} block;
 	char path[32];
 	size_t size;
-	FILE *file;
-	bool ok;
+	auto_fclose FILE *file = NULL;
 
 	snprintf(path, sizeof(path), "/proc/self/fd/%d", place);
 	file = fopen(path, "re");
@@ -32,24 +32,20 @@ static bool add_content(const struct host_key *key, int place, uint64_t *digest)
 		block.before = htole64(*digest);
 		*digest = host_digest(key, &block, sizeof(block.before) + size);
 	}
-	ok = !ferror(file);
-	fclose(file);
-	return ok;
+	return !ferror(file);
 }
 
 /* O_PATH does not open the file. A link might lead to a device, such as the watchdog. */
 static void add_file(const struct host_key *key, const char *path, struct host_same_files *found)
 {
-	int place = open(path, O_PATH | O_CLOEXEC);
+	auto_close int place = open(path, O_PATH | O_CLOEXEC);
 	uint64_t digest = host_digest(key, path, strlen(path));
 	struct stat status;
 
 	if (place < 0)
 		return;
-	if (fstat(place, &status) != 0 || !S_ISREG(status.st_mode)) {
-		close(place);
+	if (fstat(place, &status) != 0 || !S_ISREG(status.st_mode))
 		return;
-	}
 	if (!key->secret && !(status.st_mode & S_IROTH)) {
 		found->secret++;
 	} else if (add_content(key, place, &digest)) {
@@ -58,7 +54,6 @@ static void add_file(const struct host_key *key, const char *path, struct host_s
 	} else {
 		found->unreadable++;
 	}
-	close(place);
 }
 
 struct host_same_files host_same_files_read(const struct host_key *key, const char *pattern)

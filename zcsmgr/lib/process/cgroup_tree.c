@@ -10,6 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cleanup.h"
+
 enum { NEW_TRIES = 1000 };
 
 /* As /proc names them. */
@@ -28,7 +30,7 @@ static const struct hierarchy {
 /* The path of the line "NUMBER:CONTROLLER:/PATH". */
 static int own_path(const char *self, const char *controller, char *path, size_t size)
 {
-	FILE *file = fopen(self, "re");
+	auto_fclose FILE *file = fopen(self, "re");
 	char line[CGROUP_PATH_SIZE + 32];
 	int found = -1;
 
@@ -44,7 +46,6 @@ static int own_path(const char *self, const char *controller, char *path, size_t
 		*end = '\0';
 		found = cgroup_join(path, size, "", rest + 1);
 	}
-	fclose(file);
 	return found;
 }
 
@@ -263,7 +264,7 @@ bool cgroup_tree_remove(const char *path)
 
 bool cgroup_tree_sweep(const char *path, bool (*keep)(const char *cgroup, void *data), void *data)
 {
-	DIR *directory = opendir(path);
+	auto_closedir DIR *directory = opendir(path);
 	char below[CGROUP_PATH_SIZE];
 	struct dirent *entry;
 	bool clean = true;
@@ -278,7 +279,5 @@ bool cgroup_tree_sweep(const char *path, bool (*keep)(const char *cgroup, void *
 		cgroup_kill(below);
 		clean = false;
 	}
-	if (directory)
-		closedir(directory);
 	return clean;
 }

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
+#include "cleanup.h"
 #include "drbd.h"
 #include "mount_users.h"
 #include "mount_users_loops.h"
@@ -35,7 +36,7 @@ __attribute__((format(printf, 2, 3))) static void add(struct list *list, const c
 
 static void add_mounts(struct list *list, dev_t device)
 {
-	FILE *file = fopen("/proc/self/mountinfo", "re");
+	auto_fclose FILE *file = fopen("/proc/self/mountinfo", "re");
 	char line[4096];
 	unsigned in_major, in_minor;
 	char point[1024];
@@ -46,14 +47,13 @@ static void add_mounts(struct list *list, dev_t device)
 		if (sscanf(line, "%*u %*u %u:%u %*s %1023s", &in_major, &in_minor, point) == 3 &&
 		    in_major == major(device) && in_minor == minor(device))
 			add(list, "the mount on %.80s", point);
-	fclose(file);
 }
 
 /* Stacked block devices, such as device mapper and md. */
 static void add_devices(struct list *list, dev_t device)
 {
 	char path[64];
-	DIR *directory;
+	auto_closedir DIR *directory = NULL;
 	struct dirent *entry;
 
 	snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/holders", major(device), minor(device));
@@ -63,7 +63,6 @@ static void add_devices(struct list *list, dev_t device)
 	while ((entry = readdir(directory)))
 		if (entry->d_name[0] != '.')
 			add(list, "block device %.40s", entry->d_name);
-	closedir(directory);
 }
 
 static void add_loops(struct list *list, dev_t device)

@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "filesystem_alias.h"
 #include "filesystem_device.h"
 #include "forked.h"
@@ -147,15 +148,11 @@ static void go_home(const struct home *home)
 /* Returns false if the process has exited, or if path is not a mount namespace. */
 static bool enter(const char *path)
 {
-	int namespace;
-	bool entered;
+	auto_close int namespace = -1;
 
 	mount_users_process_mark_search();
 	namespace = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-	entered = namespace >= 0 && setns(namespace, CLONE_NEWNS) == 0;
-	if (namespace >= 0)
-		close(namespace);
-	return entered;
+	return namespace >= 0 && setns(namespace, CLONE_NEWNS) == 0;
 }
 
 /* ---- finding -------------------------------------------------------------------------------- */
@@ -236,7 +233,7 @@ static void search_namespace(struct search *search, const char *namespace, pid_t
 	struct libmnt_table *table;
 	struct proc_facts facts;
 	bool older;
-	FILE *file;
+	auto_fclose FILE *file = NULL;
 
 	if (number == 0)
 		return;
@@ -252,8 +249,6 @@ static void search_namespace(struct search *search, const char *namespace, pid_t
 		search_table(search, table, namespace, older);
 	else
 		search->aliases->error = EIO;
-	if (file)
-		fclose(file);
 	mnt_unref_table(table);
 }
 

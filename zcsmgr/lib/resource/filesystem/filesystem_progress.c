@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "filesystem_sysfs.h"
 #include "start_progress.h"
 #include "text.h"
@@ -23,7 +24,7 @@ enum {
  */
 static unsigned long unwritten_mib(void)
 {
-	FILE *file = fopen("/proc/meminfo", "re");
+	auto_fclose FILE *file = fopen("/proc/meminfo", "re");
 	unsigned long sum_kib = 0, kib;
 	char line[128];
 
@@ -31,8 +32,6 @@ static unsigned long unwritten_mib(void)
 		if (sscanf(line, "Dirty: %lu", &kib) == 1 ||
 		    sscanf(line, "Writeback: %lu", &kib) == 1)
 			sum_kib += kib;
-	if (file)
-		fclose(file);
 	return sum_kib / 1024;
 }
 

@@ -8,20 +8,19 @@
 #include <unistd.h>
 
 #include "boot_unit.h"
+#include "cleanup.h"
 #include "filesystem.h"
 #include "filesystem_shared.h"
 #include "text.h"
 
 static bool is_empty(const char *path)
 {
-	DIR *directory = opendir(path);
+	auto_closedir DIR *directory = opendir(path);
 	struct dirent *entry;
 	bool empty = true;
 
 	while (directory && empty && (entry = readdir(directory)))
 		empty = strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0;
-	if (directory)
-		closedir(directory);
 	return empty;
 }
 

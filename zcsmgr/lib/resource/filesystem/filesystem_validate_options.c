@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "filesystem.h"
 #include "forked.h"
 
@@ -116,7 +117,7 @@ void filesystem_validate_options(const struct filesystem_config *config, bool zi
 {
 	const char *package = package_of(config->fstype);
 	bool helper = has_helper(config->fstype);
-	int fd;
+	auto_close int fd = -1;
 
 	if (zimbra)
 		check_zimbra(config->options, report);
@@ -134,8 +135,6 @@ void filesystem_validate_options(const struct filesystem_config *config, bool zi
 			      config->fstype);
 	if (fd >= 0 && !helper && !package)
 		check_own_options(config, fd, report);
-	if (fd >= 0)
-		close(fd);
 }
 
 /* ---- btrfs subvolumes ----------------------------------------------------------------------- */

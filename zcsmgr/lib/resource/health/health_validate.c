@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "config_guard.h"
 #include "health_checks.h"
 #include "health_endpoints.h"
@@ -64,16 +65,13 @@ static bool is_foreign(const char *ip)
 {
 	struct health_part part = {0};
 	const struct health_endpoint *endpoint = part.endpoints;
-	bool foreign;
-	int fd;
+	auto_close int fd = -1;
 
 	health_endpoints_add_ip(&part, ip, 0);
 	fd = socket(endpoint->address.any.sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)
 		return errno == EAFNOSUPPORT;
-	foreign = bind(fd, &endpoint->address.any, endpoint->length) != 0;
-	close(fd);
-	return foreign;
+	return bind(fd, &endpoint->address.any, endpoint->length) != 0;
 }
 
 static void validate_ip(const struct driver_context *context, const char *name, const char *ip,

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cleanup.h"
 #include "lvm.h"
 #include "lvm_filter.h"
 #include "program.h"
@@ -101,7 +102,7 @@ static void check_activation(const struct lvm_group *group, bool exposed,
 
 static bool is_in_devices_file(const struct lvm_group *group, const char *device)
 {
-	FILE *file = fopen(group->devices_file, "re");
+	auto_fclose FILE *file = fopen(group->devices_file, "re");
 	char line[1024];
 	bool found = false;
 
@@ -111,8 +112,6 @@ static bool is_in_devices_file(const struct lvm_group *group, const char *device
 		while (line[0] != '#' && !found && (word = strsep(&rest, " =\n")) != NULL)
 			found = strcmp(word, device) == 0;
 	}
-	if (file)
-		fclose(file);
 	return found;
 }
 

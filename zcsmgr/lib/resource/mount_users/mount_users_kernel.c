@@ -4,10 +4,10 @@
 #include <fcntl.h>
 #include <libmount.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cleanup.h"
 #include "mount_users_loops.h"
 #include "mount_users_namespaces.h"
 #include "text.h"
@@ -27,21 +27,18 @@ static void list_loops(dev_t device, char *text, size_t size)
 
 bool mount_users_kernel_is_on(const char *escaped, const struct mount_users_place *at)
 {
-	char *path = mnt_unmangle(escaped);
+	auto_free char *path = mnt_unmangle(escaped);
 	struct statx found;
-	bool lies =
-		path &&
-		statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, mount_users_place_mask, &found) == 0 &&
-		mount_users_place_has(at, &found);
 
-	free(path);
-	return lies;
+	return path &&
+	       statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, mount_users_place_mask, &found) == 0 &&
+	       mount_users_place_has(at, &found);
 }
 
 static void list_table(const char *table, const struct mount_users_place *at, char *text,
 		       size_t size, const char *what, const char *fix)
 {
-	FILE *file = fopen(table, "re");
+	auto_fclose FILE *file = fopen(table, "re");
 	char line[8192];
 
 	while (file && fgets(line, sizeof(line), file)) {
@@ -51,8 +48,6 @@ static void list_table(const char *table, const struct mount_users_place *at, ch
 		if (mount_users_kernel_is_on(line, at))
 			text_join(text, size, "; ", "%s %s (%s)", what, line, fix);
 	}
-	if (file)
-		fclose(file);
 }
 
 void mount_users_kernel_files(const struct mount_users_place *at, bool with_exports, char *text,

@@ -12,6 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cleanup.h"
+
 static bool is_attached(const char *name)
 {
 	char path[300];
@@ -53,7 +55,7 @@ static bool is_backed_by(const char *name, dev_t device, struct mount_users_loop
 
 unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USERS_LOOPS])
 {
-	DIR *blocks = opendir("/sys/block");
+	auto_closedir DIR *blocks = opendir("/sys/block");
 	struct dirent *entry;
 	unsigned count = 0;
 
@@ -61,8 +63,6 @@ unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USE
 		if (strncmp(entry->d_name, "loop", 4) == 0 && is_attached(entry->d_name) &&
 		    is_backed_by(entry->d_name, device, &loops[count]))
 			count++;
-	if (blocks)
-		closedir(blocks);
 	return count;
 }
 
@@ -83,12 +83,9 @@ bool mount_users_loop_is_claimed(const struct mount_users_loop *loop)
 
 int mount_users_loop_detach(const struct mount_users_loop *loop)
 {
-	int fd = open_exclusively(loop);
-	int result;
+	auto_close int fd = open_exclusively(loop);
 
 	if (fd < 0)
 		return -1;
-	result = ioctl(fd, LOOP_CLR_FD);
-	close(fd);
-	return result;
+	return ioctl(fd, LOOP_CLR_FD);
 }

@@ -9,8 +9,8 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
+#include "cleanup.h"
 #include "forked.h"
 #include "proc.h"
 
@@ -23,13 +23,11 @@ enum { VISIT_MS = 1000 }; /* a path there may cross a mount of a dead server */
 static const char *find_mount(int self, dev_t device)
 {
 	struct libmnt_table *table = mnt_new_table();
-	FILE *file = proc_open_at(self, "mountinfo");
+	auto_fclose FILE *file = proc_open_at(self, "mountinfo");
 	struct libmnt_fs *fs = NULL;
 
 	if (table && file && mnt_table_parse_stream(table, file, "mountinfo") == 0)
 		fs = mnt_table_find_devno(table, device, MNT_ITER_BACKWARD);
-	if (file)
-		fclose(file);
 	return fs ? mnt_fs_get_target(fs) : NULL;
 }
 
@@ -109,7 +107,7 @@ static enum mount_users_namespace visit_once(struct mount_users_namespaces *name
 enum mount_users_namespace mount_users_namespace(struct mount_users_namespaces *namespaces,
 						 int folder, const char *path)
 {
-	int namespace = openat(folder, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	auto_close int namespace = openat(folder, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	enum mount_users_namespace state = MOUNT_USERS_NAMESPACE_FREE;
 	struct stat file;
 
@@ -117,6 +115,5 @@ enum mount_users_namespace mount_users_namespace(struct mount_users_namespaces *
 		return state;
 	if (ioctl(namespace, NS_GET_NSTYPE) == CLONE_NEWNS && fstat(namespace, &file) == 0)
 		state = visit_once(namespaces, namespace, file.st_ino);
-	close(namespace);
 	return state;
 }

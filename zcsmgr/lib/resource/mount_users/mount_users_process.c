@@ -8,6 +8,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "cleanup.h"
+
 static const char search_name[] = "zcsmgr-search";
 
 /* ---- parsing -------------------------------------------------------------------------------- */
@@ -116,7 +118,7 @@ bool mount_users_process_spared(const struct mount_users_process *process,
    been stopped. */
 static void name_user(uid_t user, char *name, size_t size)
 {
-	FILE *file = fopen("/etc/passwd", "re");
+	auto_fclose FILE *file = fopen("/etc/passwd", "re");
 	const struct passwd *entry = NULL;
 
 	while (file && (entry = fgetpwent(file)) && entry->pw_uid != user)
@@ -125,8 +127,6 @@ static void name_user(uid_t user, char *name, size_t size)
 		snprintf(name, size, "%s", entry->pw_name);
 	else
 		snprintf(name, size, "user %u", user);
-	if (file)
-		fclose(file);
 }
 
 void mount_users_process_describe(const struct mount_users_process *process, char *text,

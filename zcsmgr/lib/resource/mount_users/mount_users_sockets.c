@@ -11,6 +11,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "netlink.h"
 
 #ifndef SYS_pidfd_open
@@ -140,8 +141,8 @@ static bool carries(int socket, const struct mount_users_place *at, unsigned dep
 bool mount_users_socket_carries(const struct mount_users_sockets *sockets, ino_t inode, pid_t pid,
 				int number)
 {
-	int process, socket;
-	bool found;
+	int process;
+	auto_close int socket = -1;
 
 	if (!has(sockets, inode, false))
 		return false;
@@ -152,7 +153,5 @@ bool mount_users_socket_carries(const struct mount_users_sockets *sockets, ino_t
 	close(process);
 	if (socket < 0)
 		return false;
-	found = carries(socket, &sockets->at, 0);
-	close(socket);
-	return found;
+	return carries(socket, &sockets->at, 0);
 }

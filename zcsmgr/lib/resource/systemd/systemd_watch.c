@@ -13,6 +13,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "clocks.h"
 #include "systemd_order.h"
 #include "systemd_unit.h"
@@ -74,14 +75,11 @@ static bool dies_too_often(const struct watch *watch)
 static bool has_writer(const char *path)
 {
 	struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	bool locked;
+	auto_close int fd = open(path, O_RDONLY | O_CLOEXEC);
 
 	if (fd < 0)
 		return false;
-	locked = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-	close(fd);
-	return locked;
+	return fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
 }
 
 /* Whether apt, dpkg or rpm holds the lock of its database. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "zimbra_pid_files.h"
 
+#include "cleanup.h"
 #include "user_file.h"
 #include "zimbra_installed.h"
 #include "zimbra_process.h"
@@ -132,16 +133,13 @@ static bool clean_onlyoffice(const struct driver_context *context,
 			     const struct zimbra_processes *processes)
 {
 	const struct passwd *user = getpwnam(context->resource->zimbra.user);
-	int fd = zimbra_installed_open(context, PID_LIST, O_RDWR);
+	auto_close int fd = zimbra_installed_open(context, PID_LIST, O_RDWR);
 	struct stat facts;
-	bool repaired;
 
 	if (fd < 0)
 		return false;
-	repaired = user && fstat(fd, &facts) == 0 && facts.st_uid == user->pw_uid &&
-		   repair_pid_list(processes, fd);
-	close(fd);
-	return repaired;
+	return user && fstat(fd, &facts) == 0 && facts.st_uid == user->pw_uid &&
+	       repair_pid_list(processes, fd);
 }
 
 /* ---- all of them ---------------------------------------------------------------------------- */

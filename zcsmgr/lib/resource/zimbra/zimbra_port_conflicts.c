@@ -3,6 +3,7 @@
  * Finds other servers that listen on Zimbra's ports and would keep Zimbra from starting. Debian may
  * install one as a dependency: drbd-utils pulls in a mail server.
  */
+#include "cleanup.h"
 #include "health_listeners.h"
 #include "mount_users_process.h"
 #include "proc.h"
@@ -109,12 +110,9 @@ bool zimbra_port_conflicts_unit(const char *line, void *service)
 
 static bool read_unit(pid_t pid, char unit[MOUNT_USERS_SERVICE_SIZE])
 {
-	int process = proc_open(pid);
-	bool found = proc_has_line_at(process, "cgroup", zimbra_port_conflicts_unit, unit);
+	auto_close int process = proc_open(pid);
 
-	if (process >= 0)
-		close(process);
-	return found;
+	return proc_has_line_at(process, "cgroup", zimbra_port_conflicts_unit, unit);
 }
 
 /* ---- the report ----------------------------------------------------------------------------- */

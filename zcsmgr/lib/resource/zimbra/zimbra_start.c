@@ -2,6 +2,7 @@
 /* Starts Zimbra, and waits until its servers answer. */
 #include "zimbra_start.h"
 
+#include "cleanup.h"
 #include "clocks.h"
 #include "user_file.h"
 #include "zimbra_checks.h"
@@ -55,7 +56,7 @@ static void chown_redo_log(const struct driver_context *context)
 	char path[CONFIG_PATH_SIZE + 32];
 	const struct passwd *user = getpwnam(context->resource->zimbra.user);
 	struct stat found;
-	int fd;
+	auto_close int fd = -1;
 
 	snprintf(path, sizeof(path), "%s/redolog/redo.log", context->resource->zimbra.directory);
 	fd = user_file_open(path, O_PATH);
@@ -65,8 +66,6 @@ static void chown_redo_log(const struct driver_context *context)
 	    (found.st_uid != user->pw_uid && found.st_nlink == 1 &&
 	     fchownat(fd, "", user->pw_uid, user->pw_gid, AT_EMPTY_PATH) != 0))
 		fprintf(stderr, "%s: %s\n", path, strerror(errno));
-	if (fd >= 0)
-		close(fd);
 }
 
 static enum outcome start_failed(struct driver_context *context, const char *what, int code,

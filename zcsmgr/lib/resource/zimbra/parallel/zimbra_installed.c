@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "text.h"
 #include "user_file.h"
 #include "zimbra_servers.h"
@@ -42,12 +43,9 @@ int zimbra_installed_open(const struct driver_context *context, const char *name
 bool zimbra_installed_stat(const struct driver_context *context, const char *name,
 			   struct stat *facts)
 {
-	int fd = zimbra_installed_open(context, name, O_PATH);
-	bool found = fd >= 0 && fstat(fd, facts) == 0;
+	auto_close int fd = zimbra_installed_open(context, name, O_PATH);
 
-	if (fd >= 0)
-		close(fd);
-	return found;
+	return fd >= 0 && fstat(fd, facts) == 0;
 }
 
 FILE *zimbra_installed_lines(const struct driver_context *context, const char *name)

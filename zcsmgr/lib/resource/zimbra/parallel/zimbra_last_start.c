@@ -8,6 +8,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "digest.h"
 #include "zimbra_generated.h"
 
@@ -111,23 +112,21 @@ static int open_folder(const struct driver_context *context)
 
 void zimbra_last_start_remove(const struct driver_context *context)
 {
-	int folder = open_folder(context);
+	auto_close int folder = open_folder(context);
 
 	if (folder < 0)
 		return;
 	if (unlinkat(folder, RECORD, 0) == 0)
 		fsync(folder);
-	close(folder);
 }
 
 void zimbra_last_start_touch(const struct driver_context *context)
 {
-	int folder = open_folder(context);
+	auto_close int folder = open_folder(context);
 
 	if (folder < 0)
 		return;
 	utimensat(folder, RECORD, NULL, AT_SYMLINK_NOFOLLOW);
-	close(folder);
 }
 
 struct draft {
@@ -142,7 +141,7 @@ static void add_file(const struct driver_context *context, const char *name, uin
 		     void *data)
 {
 	struct draft *draft = data;
-	int fd = readers ? zimbra_installed_open(context, name, O_RDONLY) : -1;
+	auto_close int fd = readers ? zimbra_installed_open(context, name, O_RDONLY) : -1;
 	struct stat facts;
 
 	if (fd < 0)
@@ -150,18 +149,16 @@ static void add_file(const struct driver_context *context, const char *name, uin
 	if (fstat(fd, &facts) == 0 && facts.st_size > 0 && facts.st_mtime >= draft->begin &&
 	    (fsync(fd) != 0 || dprintf(draft->fd, "%s\n", name) < 0))
 		draft->error = errno;
-	close(fd);
 }
 
 /* Nor does zmcontrol sync its list of services. */
 static void sync_services(const struct driver_context *context)
 {
-	int fd = zimbra_installed_open(context, ZIMBRA_SERVICES_FILE, O_RDONLY);
+	auto_close int fd = zimbra_installed_open(context, ZIMBRA_SERVICES_FILE, O_RDONLY);
 
 	if (fd < 0)
 		return;
 	fsync(fd);
-	close(fd);
 }
 
 /* Returns 0 or an error number. */
@@ -186,7 +183,8 @@ static int write_draft(const struct driver_context *context, int folder, time_t 
 
 void zimbra_last_start_write(const struct driver_context *context, time_t begin)
 {
-	int folder = open_folder(context), error;
+	auto_close int folder = open_folder(context);
+	int error;
 
 	if (folder < 0)
 		return;
@@ -196,5 +194,4 @@ void zimbra_last_start_write(const struct driver_context *context, time_t begin)
 		error = errno;
 	if (error != 0)
 		fprintf(stderr, "cannot write " FOLDER "/" RECORD ": %s\n", strerror(error));
-	close(folder);
 }

@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cleanup.h"
 #include "clocks.h"
 #include "program.h"
 #include "text.h"
@@ -113,9 +114,8 @@ static bool read_environment(struct zimbra_scripts *scripts, uint64_t end_ms)
 					.prepare = zimbra_control_become_user,
 					.data = (void *)scripts->context};
 	struct zimbra_script script;
-	int output = open_output();
+	auto_close int output = open_output();
 	off_t size;
-	bool complete;
 
 	if (output < 0)
 		return false;
@@ -124,10 +124,8 @@ static bool read_environment(struct zimbra_scripts *scripts, uint64_t end_ms)
 	size = lseek(output, 0, SEEK_CUR);
 	scripts->size = (size_t)MIN(MAX(size, 0), ENVIRONMENT_SIZE);
 	scripts->text = calloc(scripts->size + 1, 1);
-	complete = script.code == 0 && scripts->text &&
-		   pread(output, scripts->text, scripts->size, 0) == size;
-	close(output);
-	return complete;
+	return script.code == 0 && scripts->text &&
+	       pread(output, scripts->text, scripts->size, 0) == size;
 }
 
 static bool allows_parallel(const struct zimbra_scripts *scripts, char why[ZIMBRA_WHY_SIZE])
