@@ -59,7 +59,7 @@ endfunction()
 zcsmgr_folder(common common PkgConfig::LIBCONFIG PkgConfig::JANSSON pthread)
 # Only these files ask for libsystemd, so that installing it later does not rebuild all others.
 set(systemd_definition ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
-set_source_files_properties(common/config/config_needs.c common/config/config_settings.c
+set_source_files_properties(common/config/config_service.c common/config/config_settings.c
 	zcsmgr/helpers/check/check_services.c zcsmgr/helpers/resource/serve.c zcsmgr/lib/resource/driver.c
 	zcsmgr/lib/resource/driver_validate.c PROPERTIES COMPILE_DEFINITIONS ${systemd_definition})
 set_source_files_properties(common/helper_program.c PROPERTIES

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "config_needs.h"
+#include "config_reader.h"
 #include "config_value.h"
 #include "text.h"
 
@@ -300,6 +300,74 @@ static void read_stack(struct reader *reader, const config_setting_t *group,
 	}
 }
 
+/* ---- the units that a service needs ---------------------------------------------------------- */
+
+/* 'needs' of a service: units that run on every node, which zcsmgr neither starts nor stops. */
+
+static bool is_needed(const struct service_config *service, const char *unit)
+{
+	for (unsigned i = 0; i < service->needs_count; i++)
+		if (strcmp(service->needs[i], unit) == 0)
+			return true;
+	return false;
+}
+
+static void read_units(struct reader *reader, const config_setting_t *list,
+		       struct service_config *service)
+{
+	reader_each(element, list) {
+		char unit[CONFIG_PATH_SIZE];
+
+		if (config_value_read_unit(reader, element, unit, sizeof(unit)) != 0)
+			continue;
+		if (is_needed(service, unit))
+			reader_fail(reader, element, "'needs' has '%s' twice; remove one", unit);
+		else
+			strcpy(service->needs[service->needs_count++], unit);
+	}
+}
+
+/* A unit of a stack is stopped on every standby, so no standby would be eligible. */
+static void check_not_managed(struct reader *reader, const config_setting_t *setting,
+			      const struct service_config *service,
+			      const struct service_config *manager)
+{
+	if (!reader->node || !config_has_node(service, reader->node) ||
+	    !config_has_node(manager, reader->node))
+		return;
+	config_each_resource(resource, manager, RESOURCE_SYSTEMD)
+		if (is_needed(service, resource->systemd.unit))
+			reader_fail(
+				reader, setting,
+				"service '%s' needs '%s' on every node, but the stack of '%s' runs "
+				"it on one node only; remove it from 'needs' or from the stack",
+				service->name, resource->systemd.unit, manager->name);
+}
+
+/* Reads 'needs' of the last service in config, whose stack has been read, and checks it against the
+   stacks and needs of all services so far. */
+static void read_needs(struct reader *reader, const config_setting_t *group, struct config *config)
+{
+	struct service_config *service = &config->services[config->service_count - 1];
+	const config_setting_t *list =
+		reader_list(reader, config_setting_get_member(group, "needs"),
+			    "needs = [ \"libvirtd.service\" ]", CONFIG_NEEDS);
+
+	if (list && !ZCSMGR_SYSTEMD)
+		reader_fail(
+			reader, list,
+			"this zcsmgr was built without libsystemd, and cannot monitor the units of "
+			"'needs'; install libsystemd's development package and rebuild");
+	else if (list)
+		read_units(reader, list, service);
+	check_not_managed(reader, list, service, service);
+	for (const struct service_config *other = config->services; other < service; other++) {
+		check_not_managed(reader, list, service, other);
+		check_not_managed(reader, config_setting_get_member(group, "stack"), other,
+				  service);
+	}
+}
+
 /* ---- the service ---------------------------------------------------------------------------- */
 
 static void read_nodes(struct reader *reader, const config_setting_t *group,
@@ -359,7 +427,7 @@ void config_service_read(struct reader *reader, const config_setting_t *group,
 	read_nodes(reader, group, service);
 	if (service->node_count > 0)
 		read_stack(reader, group, config, service);
-	config_needs_read(reader, group, config);
+	read_needs(reader, group, config);
 	read_same_files(reader, group, service);
 	read_restart(reader, group, service);
 	config_values_read(reader, group, config_service_settings.rows, service);

@@ -1,16 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crash_test_power_off.h"
 
+#include <jansson.h>
+#include <stdbool.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "client.h"
 #include "clocks.h"
-#include "durability_doubt.h"
+#include "control.h"
 #include "failover_view.h"
 #include "field.h"
 #include "output.h"
-#include "peer_return.h"
 #include "resync.h"
+#include "text.h"
 
 enum {
 	LOST_MS = 60 * 1000,	      /* Corosync detects a power-off much sooner */
@@ -87,6 +90,181 @@ static enum await_result check_return(const void *data, const json_t *status, ch
 			return AWAIT_NOT_YET;
 	}
 	return AWAIT_REACHED;
+}
+
+/* ---- whether a power-off could lose acknowledged writes -------------------------------------- */
+
+enum { DURABILITY_DOUBT_SIZE = 800 };
+
+/* The object of a finding about a resource is "SERVICE/RESOURCE". */
+static bool is_about_other_node(const json_t *finding, const json_t *status, const char *node)
+{
+	const char *object = field_text(finding, "object");
+
+	json_each(service, json_object_get(status, "services")) {
+		const char *name = field_text(service, "name");
+
+		if (strcspn(object, "/") == strlen(name) &&
+		    strncmp(object, name, strlen(name)) == 0)
+			return !field_is(service, "holder", node);
+	}
+	return false;
+}
+
+static void find_risks(const json_t *findings, const json_t *status, const char *node,
+		       char text[DURABILITY_DOUBT_SIZE])
+{
+	unsigned count = 0;
+
+	json_each(finding, findings) {
+		if (field_is(finding, "risk", "durability") &&
+		    !field_is(finding, "finding", "ok") &&
+		    !is_about_other_node(finding, status, node) && count++ == 0)
+			text_append(text, DURABILITY_DOUBT_SIZE, "%.100s: %.600s",
+				    field_text(finding, "object"), field_text(finding, "text"));
+	}
+	if (count > 1)
+		text_append(text, DURABILITY_DOUBT_SIZE, ". `zcsmgr check` shows %u more",
+			    count - 1);
+}
+
+/* Only the active node can read the settings on the replicated disk. NULL: it has. */
+static const char *why_unchecked(const json_t *comparison, const json_t *status, const char *node)
+{
+	const json_t *findings = json_object_get(comparison, "findings");
+	const char *version = field_text(field_find_name(json_object_get(status, "nodes"), node),
+					 STATUS_NODE_VERSION);
+	bool has_reported = false;
+
+	if (!findings)
+		return field_text(comparison, "text");
+	json_each(finding, findings) {
+		if (!field_is(finding, "node", node))
+			continue;
+		if (field_is(finding, "object", "check") && !field_is(finding, "finding", "ok"))
+			return field_text(finding, "text");
+		has_reported = true;
+	}
+	if (*version && !field_is(status, "version", version))
+		return "it runs another release of zcsmgr, which may lack these checks";
+	return has_reported ? NULL : "it has reported nothing";
+}
+
+/* comparison: the daemon's answer to `compare`. True: text has the doubt about the services that
+ * run on that node, and the fix. */
+static bool find_durability_doubt(const json_t *comparison, const json_t *status, const char *node,
+				  char text[DURABILITY_DOUBT_SIZE])
+{
+	const char *why = why_unchecked(comparison, status, node);
+
+	text[0] = '\0';
+	find_risks(json_object_get(comparison, "findings"), status, node, text);
+	if (!*text && why)
+		text_append(text, DURABILITY_DOUBT_SIZE,
+			    "the settings on %s are unknown (%.400s). Run `zcsmgr check`, and fix "
+			    "what it reports",
+			    node, why);
+	return *text != '\0';
+}
+
+/* ---- whether the failover needed the peer ---------------------------------------------------- */
+
+/* The crash test powers the node on again, which a real failure does not. This finds a failover
+ * that has depended on that. */
+
+enum { PEER_RETURN_SIZE = 768 };
+
+/* What the events say about one service. */
+struct story {
+	bool has_begun, is_lost, is_back;
+	const json_t *failure; /* of a start while the node was away, unless a later one worked */
+	const json_t *late; /* a step that must not wait for the node, but ended after its return */
+};
+
+static bool is_about_drbd(const json_t *record, const json_t *service)
+{
+	return field_is(field_find_name(json_object_get(service, "resources"),
+					field_text(record, "resource")),
+			"type", "drbd");
+}
+
+static bool is_failed_start(const json_t *record)
+{
+	return field_is(record, "code", "START_FAILED") ||
+	       field_is(record, "code", "START_TIMEOUT");
+}
+
+/* A node may boot sooner than Zimbra starts, so only the steps that involve the peer can be late.
+ */
+static void read_own(struct story *story, const json_t *record, const json_t *service)
+{
+	bool started = field_is(record, "code", "STARTED");
+	bool failed = is_failed_start(record);
+
+	if (story->is_back) {
+		if (!story->late && (field_is(record, "code", "ACQUIRED") ||
+				     ((started || failed) && is_about_drbd(record, service))))
+			story->late = record;
+	} else if (field_is(record, "code", "DISK_CONNECTED")) {
+		story->is_back = story->is_lost;
+	} else if (failed) {
+		story->failure = record;
+	} else if (field_is(record, "code", "ACTIVE") ||
+		   (started &&
+		    field_is(story->failure, "resource", field_text(record, "resource")))) {
+		story->failure = NULL;
+	}
+}
+
+static struct story read_story(const json_t *records, const json_t *service, const char *node)
+{
+	struct story story = {0};
+
+	json_each(record, records) {
+		bool is_about_node = field_is(record, "about", node);
+
+		if (is_about_node && field_is(record, "code", "OPERATOR_CRASH_TEST"))
+			story = (struct story){.has_begun = true};
+		else if (is_about_node && field_is(record, "code", "NODE_LOST"))
+			story.is_lost = true;
+		else if (is_about_node && field_is(record, "code", "NODE_JOINED"))
+			story.is_back = true;
+		else if (story.has_begun &&
+			 field_is(record, "service", field_text(service, "name")))
+			read_own(&story, record, service);
+	}
+	return story;
+}
+
+/* Reads this node's events since the last crash test of that node. service is of the status.
+ * True: the service could not start while the node was away, and text has the cause and the fix. */
+static bool peer_return_was_needed(const json_t *records, const json_t *service, const char *node,
+				   char text[PEER_RETURN_SIZE])
+{
+	struct story story = read_story(records, service, node);
+	const json_t *cause = story.failure ? story.failure : story.late;
+	char sentence[400];
+
+	text[0] = '\0';
+	if (!cause)
+		return false;
+	if (is_failed_start(cause))
+		text_append(text, PEER_RETURN_SIZE, "%s did not start while %s was off: %s",
+			    field_text(service, "name"), node,
+			    field_sentence(cause, sentence, sizeof(sentence)));
+	else
+		text_append(text, PEER_RETURN_SIZE, "%s: %s only after %s was back",
+			    field_text(service, "name"),
+			    field_is(cause, "code", "ACQUIRED") ? "the service was acquired"
+								: "DRBD was promoted",
+			    node);
+	text_append(
+		text, PEER_RETURN_SIZE, ". If %s stayed down, so would the service. %s", node,
+		is_about_drbd(cause, service)
+			? "DRBD's fence-peer handler must reach zcsmgrd on the standby: look for "
+			  "its exit code in `dmesg`, and for SELinux or AppArmor denials"
+			: "See `zcsmgr history --last 50`");
+	return true;
 }
 
 /* ---- the test ------------------------------------------------------------------------------- */
@@ -247,7 +425,7 @@ static enum cli_exit check_durability(const struct test *test)
 {
 	char doubt[DURABILITY_DOUBT_SIZE];
 
-	if (!durability_doubt(test->comparison, test->status, test->node, doubt))
+	if (!find_durability_doubt(test->comparison, test->status, test->node, doubt))
 		return CLI_DONE;
 	if (!test->options->force)
 		return client_fail(test->options, CLI_REFUSED, "DURABILITY_IN_DOUBT",

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The verb monitor: the whole cluster on a terminal; elsewhere the status, printed whenever it
    changes. */
+#include <jansson.h>
+#include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -15,7 +18,6 @@
 #include "output.h"
 #include "resync.h"
 #include "screen.h"
-#include "step_time.h"
 #include "text.h"
 #include "verdict.h"
 
@@ -58,6 +60,85 @@ static void add_nodes(const struct view *view)
 	}
 }
 
+/* ---- how long a step has taken, and usually takes -------------------------------------------- */
+
+enum { STEP_TIME_SIZE = 128 };
+
+enum {
+	LATEST = 5, /* what counts as usual is the median of so many */
+	BAR = 20,   /* columns */
+};
+
+static int by_size(const void *a, const void *b)
+{
+	double left = *(const double *)a, right = *(const double *)b;
+
+	return (left > right) - (left < right);
+}
+
+/* Searches the first *left events backwards for this code and resource; NULL: not found. Sets *left
+ * to the index of the result, so that the next call continues from there. */
+static const json_t *find_back(const json_t *records, size_t *left, const char *service,
+			       const char *resource, const char *code)
+{
+	while (*left > 0) {
+		const json_t *record = json_array_get(records, --*left);
+
+		if (field_is(record, "code", code) && field_is(record, "service", service) &&
+		    field_is(record, "resource", resource))
+			return record;
+	}
+	return NULL;
+}
+
+/* -1: the event log has no such step. */
+static double usual_s(const json_t *records, const char *service, const char *resource,
+		      const char *code)
+{
+	size_t left = json_array_size(records), count = 0;
+	double taken_s[LATEST];
+	const json_t *record;
+
+	while (count < LATEST &&
+	       (record = find_back(records, &left, service, resource, code)) != NULL)
+		taken_s[count++] = field_number(record, "number") / 1000;
+	if (count == 0)
+		return -1;
+	qsort(taken_s, count, sizeof(*taken_s), by_size);
+	return taken_s[count / 2];
+}
+
+/* Adds " [####------]": how much is done, 0 to 1. */
+static void append_bar(char *text, size_t size, double done)
+{
+	int filled = (int)((done < 0 ? 0 : done > 1 ? 1 : done) * BAR);
+
+	text_append(text, size, " [%.*s%.*s]", filled, "####################", BAR - filled,
+		    "--------------------");
+}
+
+/* From the events in the event log: ", for 12 s, usually 1 min 35 s [##--------]", or nothing if
+   they do not have the step. */
+static void describe_step_time(const json_t *records, const char *service, const char *resource,
+			       bool start, double now, char text[STEP_TIME_SIZE])
+{
+	size_t left = json_array_size(records);
+	const json_t *begin =
+		find_back(records, &left, service, resource, start ? "STARTING" : "STOPPING");
+	double usual = usual_s(records, service, resource, start ? "STARTED" : "STOPPED_STEP");
+	double taken = now - field_number(begin, "time");
+	char duration[OUTPUT_DURATION_SIZE];
+
+	text[0] = '\0';
+	if (!begin)
+		return;
+	text_append(text, STEP_TIME_SIZE, ", for %s", output_duration(duration, taken));
+	if (usual < 0)
+		return;
+	text_append(text, STEP_TIME_SIZE, ", usually %s", output_duration(duration, usual));
+	append_bar(text, STEP_TIME_SIZE, usual > 0 ? taken / usual : 1);
+}
+
 /* ---- a service ------------------------------------------------------------------------------ */
 
 /* "up: drbd, filesystem; unknown: zimbra" */
@@ -94,7 +175,7 @@ static void add_step(const struct view *view, const json_t *service, const json_
 	snprintf(text, sizeof(text), "%s %s on %s", start ? "starting" : "stopping", step,
 		 field_text(side, "name"));
 	if (field_is(view->status, "node", field_text(side, "name")))
-		step_time_describe(view->records, name, step, start,
+		describe_step_time(view->records, name, step, start,
 				   field_number(view->status, "time"), running);
 	screen_row(view->screen, name, OUTPUT_WARNING, 2, text, running);
 }
@@ -134,7 +215,7 @@ static void add_replica(const struct view *view, const json_t *service, const js
 		return;
 	resync_describe(storage, running);
 	if (field_true(storage, "syncing"))
-		step_time_bar(running, sizeof(running), field_number(storage, "percent") / 100);
+		append_bar(running, sizeof(running), field_number(storage, "percent") / 100);
 	snprintf(text, sizeof(text), "replica on %s: %s", field_text(side, "name"), replica);
 	screen_row(view->screen, field_text(service, "name"), style, 2, text, running);
 }
