@@ -4,7 +4,6 @@
 #include <ctype.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -67,12 +66,9 @@ ssize_t proc_read(pid_t pid, const char *file, char *text, size_t size)
 bool proc_kernel_line(char *text, size_t size, const char *path, ...)
 {
 	char whole[256];
-	va_list arguments;
 	ssize_t length;
 
-	va_start(arguments, path);
-	vsnprintf(whole, sizeof(whole), path, arguments);
-	va_end(arguments);
+	text_format_arguments(whole, sizeof(whole), path);
 	length = read_file(whole, text, size);
 	if (length > 0 && text[length - 1] == '\n')
 		length--;

@@ -2,13 +2,12 @@
 #include "syslog_queue.h"
 
 #include <poll.h>
-#include <stdarg.h>
 #include <stdatomic.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <syslog.h>
 
+#include "text.h"
 #include "thread.h"
 
 enum {
@@ -47,11 +46,8 @@ void syslog_queue_open(const char *name)
 void syslog_queue_add(int priority, const char *format, ...)
 {
 	char packet[1 + LINE_SIZE] = {(char)priority};
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(&packet[1], LINE_SIZE, format, arguments);
-	va_end(arguments);
+	text_format_arguments(&packet[1], LINE_SIZE, format);
 	if (send(queue[WRITER], packet, 2 + strlen(&packet[1]), MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
 		atomic_fetch_add(&lost, 1);
 }

@@ -2,7 +2,6 @@
 #include "text.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -81,24 +80,18 @@ void text_clean(char *text, size_t size, const char *from, size_t length)
 void text_append(char *text, size_t size, const char *format, ...)
 {
 	size_t used = strlen(text);
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text + used, size - used, format, arguments);
-	va_end(arguments);
+	text_format_arguments(text + used, size - used, format);
 }
 
 void text_join(char *text, size_t size, const char *separator, const char *format, ...)
 {
-	va_list arguments;
 	size_t used;
 
 	if (text[0])
 		text_append(text, size, "%s", separator);
 	used = strlen(text);
-	va_start(arguments, format);
-	vsnprintf(text + used, size - used, format, arguments);
-	va_end(arguments);
+	text_format_arguments(text + used, size - used, format);
 }
 
 const char *text_after(const char *text, const char *key)

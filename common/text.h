@@ -3,7 +3,9 @@
 #ifndef ZCSMGR_TEXT_H
 #define ZCSMGR_TEXT_H
 
+#include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 
 /* The length of the UTF-8 character at text, which has `left` more bytes; 0: it is not valid. */
 size_t text_character(const char *text, size_t left);
@@ -14,6 +16,17 @@ size_t text_character(const char *text, size_t left);
  * result is never longer than the original, so text and from may be the same.
  */
 void text_clean(char *text, size_t size, const char *from, size_t length);
+
+/* Writes the arguments after `format` as snprintf() would. Only for a function with `...`, which no
+   other function can read. */
+#define text_format_arguments(text, size, format)                                                  \
+	do {                                                                                       \
+		va_list arguments;                                                                 \
+                                                                                                   \
+		va_start(arguments, format);                                                       \
+		vsnprintf(text, size, format, arguments);                                          \
+		va_end(arguments);                                                                 \
+	} while (0)
 
 /* Adds to the end of a text, as printf() would write it; what does not fit is cut off. */
 void text_append(char *text, size_t size, const char *format, ...)

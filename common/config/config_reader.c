@@ -2,7 +2,6 @@
 #include "config_reader.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -36,11 +35,8 @@ int reader_fail(struct reader *reader, const config_setting_t *setting, const ch
 {
 	unsigned line = setting ? config_setting_source_line(setting) : reader->line;
 	char text[640];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	redact_text(text); /* a refused reload is an event, which non-root users may read */
 	/* libconfig has no line for the outermost group. */
 	add_line(reader, setting && line == 0 ? 1 : line, text);

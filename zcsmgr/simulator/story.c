@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "names.h"
+#include "text.h"
 
 const char *name_of(const struct sim *sim, int node)
 {
@@ -89,8 +90,6 @@ bool excuse(struct sim *sim, enum sim_excuse which)
 
 void broken(struct sim *sim, const char *promise, const char *format, ...)
 {
-	va_list arguments;
-
 	bool safety = promise[0] == 'S' && promise[1] <= '4';
 
 	if (sim->violation.found || (safety && sim->lied && excuse(sim, EXCUSE_FALSE_CONFIRMATION)))
@@ -98,8 +97,6 @@ void broken(struct sim *sim, const char *promise, const char *format, ...)
 	sim->violation.found = true;
 	sim->violation.at_ms = sim->now_ms;
 	strncpy(sim->violation.promise, promise, sizeof(sim->violation.promise) - 1);
-	va_start(arguments, format);
-	vsnprintf(sim->violation.text, sizeof(sim->violation.text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(sim->violation.text, sizeof(sim->violation.text), format);
 	story(sim, CORE_NONE, "BROKEN %s: %s", promise, sim->violation.text);
 }

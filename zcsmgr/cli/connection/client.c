@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +16,7 @@
 #include "output.h"
 #include "program.h"
 #include "progress.h"
+#include "text.h"
 
 #define CONFIG "/etc/zcsmgr/zcsmgr.conf"
 
@@ -37,11 +37,8 @@ enum cli_exit client_fail(const struct cli_options *options, enum cli_exit resul
 			  const char *format, ...)
 {
 	char text[1024];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	output_error("%s", text);
 	if (options->json) {
 		json_auto_t *answer = json_pack("{s:s, s:s, s:s}", "result", "failed", "code", code,

@@ -5,7 +5,6 @@
  */
 #include "outlook.h"
 
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 
@@ -13,6 +12,7 @@
 #include "field.h"
 #include "reasons.h"
 #include "resync.h"
+#include "text.h"
 #include "verdict.h"
 
 #define NO_FAILOVER "no node takes over by itself"
@@ -171,11 +171,8 @@ static struct outlook __attribute__((format(printf, 3, 4)))
 forecast(enum outlook_need need, const json_t *reason, const char *format, ...)
 {
 	struct outlook outlook = {.need = need, .reason = reason};
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(outlook.text, sizeof(outlook.text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(outlook.text, sizeof(outlook.text), format);
 	return outlook;
 }
 

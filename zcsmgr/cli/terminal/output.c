@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "output.h"
 
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -141,11 +140,8 @@ void output_wrap(FILE *out, enum output_style style, const char *text, size_t at
 void output_say(FILE *out, enum output_style style, int indent, const char *format, ...)
 {
 	char text[2048];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	fprintf(out, "%*s", indent, "");
 	output_wrap(out, style, text, (size_t)indent, (size_t)(indent ? indent + 2 : 0));
 }
@@ -161,11 +157,8 @@ bool output_written(void)
 void output_error(const char *format, ...)
 {
 	char text[1024];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	fputs("zcsmgr: ", stderr);
 	put(stderr, text, strlen(text));
 	fputc('\n', stderr);

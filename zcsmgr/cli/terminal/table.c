@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "table.h"
 
-#include <stdarg.h>
+#include "text.h"
 
 enum { GAP = 2 };
 
@@ -16,13 +16,9 @@ void table_row(struct table *table)
 void table_cell(struct table *table, unsigned column, enum output_style style, const char *format,
 		...)
 {
-	va_list arguments;
-
 	if (table->rows == 0 || column >= TABLE_COLUMNS)
 		return;
-	va_start(arguments, format);
-	vsnprintf(table->cells[table->rows - 1][column].text, TABLE_CELL_SIZE, format, arguments);
-	va_end(arguments);
+	text_format_arguments(table->cells[table->rows - 1][column].text, TABLE_CELL_SIZE, format);
 	table->cells[table->rows - 1][column].style = style;
 	if (column >= table->columns)
 		table->columns = column + 1;

@@ -65,12 +65,8 @@ static const char malformed[] = "BAD_REQUEST";
 
 int request_refuse(struct request_error *error, const char *code, const char *format, ...)
 {
-	va_list arguments;
-
 	error->code = code;
-	va_start(arguments, format);
-	vsnprintf(error->text, sizeof(error->text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(error->text, sizeof(error->text), format);
 	/* The text may quote the request, which can have any bytes in it, and may have been cut
 	   within a character. */
 	text_clean(error->text, sizeof(error->text), error->text, strlen(error->text));

@@ -3,7 +3,6 @@
 
 #include <fcntl.h>
 #include <qb/qblog.h>
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -103,11 +102,8 @@ void log_open(void)
 void log_debug(const char *format, ...)
 {
 	char line[QB_LOG_MAX_LEN - sizeof(DEBUG_FORMAT)];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(line, sizeof(line), format, arguments);
-	va_end(arguments);
+	text_format_arguments(line, sizeof(line), format);
 	qb_log(LOG_DEBUG, DEBUG_FORMAT, line);
 }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "situation.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -67,7 +66,6 @@ json_t *situation_statement(const struct situation *situation, const struct reas
 	struct reason shown = *reason;
 	char text[NAMES_TEXT_SIZE];
 	enum reason_level level = names_reason_level(reason->code);
-	va_list arguments;
 	size_t used;
 
 	if (reason->service == CORE_NONE && level < REASON_NOTICE)
@@ -77,9 +75,7 @@ json_t *situation_statement(const struct situation *situation, const struct reas
 	names_reason_part(text, sizeof(text), NAMES_SENTENCE, &shown, situation->config, node_name,
 			  (void *)(uintptr_t)situation->settings);
 	used = strlen(text);
-	va_start(arguments, more);
-	vsnprintf(text + used, sizeof(text) - used, more, arguments);
-	va_end(arguments);
+	text_format_arguments(text + used, sizeof(text) - used, more);
 	return json_pack(
 		"{s:s, s:s, s:o, s:s*, s:s*, s:s*, s:o*}", "code", names_reason_code(reason->code),
 		"level", names_level(level), "text", situation_text(text), "service",

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "check_report.h"
 
-#include <stdarg.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -54,11 +53,8 @@ void check_report_add(struct check *check, enum finding finding, const char *obj
 		      const char *format, ...)
 {
 	char text[2048];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	check_report_risk(check, finding, RISK_NONE, object, text);
 }
 

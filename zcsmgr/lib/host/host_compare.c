@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Compares the facts of the nodes, and says what to do about each difference. */
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -149,11 +148,8 @@ json_t *host_finding(const char *node, const char *finding, const char *object, 
 		     ...)
 {
 	char text[2048], name[1024];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(text, sizeof(text), format);
 	text_clean(text, sizeof(text), text, strlen(text));
 	text_clean(name, sizeof(name), object, strlen(object));
 	return json_pack("{s:s, s:s, s:s, s:s*}", "finding", finding, "object", name, "text", text,

@@ -17,31 +17,20 @@ const char *driver_run_directory = "/run/zcsmgr";
 
 void driver_say(struct driver_context *context, const char *format, ...)
 {
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(context->text, sizeof(context->text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(context->text, sizeof(context->text), format);
 }
 
 enum outcome driver_fail(struct driver_context *context, const char *format, ...)
 {
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(context->text, sizeof(context->text), format, arguments);
-	va_end(arguments);
+	text_format_arguments(context->text, sizeof(context->text), format);
 	return OUTCOME_FAILED;
 }
 
 void driver_say_more(struct driver_context *context, const char *format, ...)
 {
 	char more[sizeof(context->text)];
-	va_list arguments;
 
-	va_start(arguments, format);
-	vsnprintf(more, sizeof(more), format, arguments);
-	va_end(arguments);
+	text_format_arguments(more, sizeof(more), format);
 	text_join(context->text, sizeof(context->text), "; ", "%s", more);
 }
 

@@ -3,15 +3,15 @@
 #include "scenario_reader.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "text.h"
+
 void reader_refuse(struct reader *reader, const char *format, ...)
 {
 	size_t length;
-	va_list arguments;
 
 	if (reader->failed)
 		return;
@@ -19,10 +19,8 @@ void reader_refuse(struct reader *reader, const char *format, ...)
 	snprintf(reader->error->text, sizeof(reader->error->text), "%s:%u: ", reader->name,
 		 reader->line);
 	length = strlen(reader->error->text);
-	va_start(arguments, format);
-	vsnprintf(reader->error->text + length, sizeof(reader->error->text) - length, format,
-		  arguments);
-	va_end(arguments);
+	text_format_arguments(reader->error->text + length, sizeof(reader->error->text) - length,
+			      format);
 }
 
 /* ---- words ----------------------------------------------------------------------------------- */

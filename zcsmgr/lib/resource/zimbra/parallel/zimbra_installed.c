@@ -2,7 +2,6 @@
 #include "zimbra_installed.h"
 
 #include <fcntl.h>
-#include <stdarg.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -74,11 +73,7 @@ void zimbra_installed_close(FILE **file)
 
 bool zimbra_installed_refuse(char why[ZIMBRA_WHY_SIZE], const char *format, ...)
 {
-	va_list values;
-
-	va_start(values, format);
-	vsnprintf(why, ZIMBRA_WHY_SIZE, format, values);
-	va_end(values);
+	text_format_arguments(why, ZIMBRA_WHY_SIZE, format);
 	text_clean(why, ZIMBRA_WHY_SIZE, why, strlen(why));
 	return false;
 }
