@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "array_each.h"
 #include "clocks.h"
 #include "drbd.h"
 #include "drbd_near.h"
@@ -106,9 +107,7 @@ static uint32_t near_peers(const struct drbd_events *events)
 {
 	uint32_t peers = 0;
 
-	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
-		const struct drbd_events_peer *peer = &events->peers[i];
-
+	array_each(peer, events->peers, DRBD_EVENTS_PEERS) {
 		if (peer->used && peer->id < 32 && !drbd_events_is_outside(events, peer))
 			peers |= 1U << peer->id;
 	}
@@ -158,8 +157,7 @@ int drbd_disk_generations(const struct drbd_disk *disk, uint32_t timeout_ms,
 	struct storage joined = {0};
 
 	storage->generations_known = false;
-	for (unsigned i = 0; i < disk->count; i++) {
-		const struct drbd_events *events = &disk->resources[i];
+	array_each(events, disk->resources, disk->count) {
 		const struct drbd_events_device *volume = drbd_events_next_volume(events, NULL);
 
 		if (!volume)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "array_each.h"
 #include "digest.h"
 
 /* ---- the peers of DRBD 9: the near peer, tie-breakers, third replicas ----------------------- */
@@ -44,8 +45,7 @@ int drbd_events_near_peer(const struct drbd_events *events)
 {
 	int near = DRBD_EVENTS_NO_PEER, best = 0, replicas = 0;
 
-	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
-		const struct drbd_events_peer *peer = &events->peers[i];
+	array_each(peer, events->peers, DRBD_EVENTS_PEERS) {
 		int fit;
 
 		if (!is_replica(peer))
@@ -85,9 +85,7 @@ static enum storage_disk worst_disk(const struct drbd_events *events)
 	enum storage_disk worst = STORAGE_DISK_UNKNOWN;
 	int found = 0;
 
-	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
-		const struct drbd_events_device *device = &events->devices[i];
-
+	array_each(device, events->devices, DRBD_EVENTS_VOLUMES) {
 		if (!device->used)
 			continue;
 		if (!found || device->disk < worst)
@@ -101,9 +99,7 @@ static void take_near_peer(const struct drbd_events_peer *peer, struct storage *
 {
 	int established = 0, devices = 0, disks = 0;
 
-	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
-		const struct drbd_events_device *device = &peer->devices[i];
-
+	array_each(device, peer->devices, DRBD_EVENTS_VOLUMES) {
 		if (!device->used)
 			continue;
 		devices++;
@@ -139,9 +135,7 @@ void drbd_events_storage(const struct drbd_events *events, struct storage *stora
 	/* DRBD 8.4 shows no connection at all when it is StandAlone. */
 	storage->link =
 		near == DRBD_EVENTS_UNIDENTIFIED ? STORAGE_LINK_UNKNOWN : STORAGE_STANDALONE;
-	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
-		const struct drbd_events_peer *peer = &events->peers[i];
-
+	array_each(peer, events->peers, DRBD_EVENTS_PEERS) {
 		if (peer->used && peer->id == near)
 			take_near_peer(peer, storage);
 		else if (peer->used && peer->id < 32 && drbd_events_is_outside(events, peer))
@@ -220,9 +214,7 @@ const struct drbd_events_device *drbd_events_next_volume(const struct drbd_event
 {
 	const struct drbd_events_device *next = NULL;
 
-	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
-		const struct drbd_events_device *device = &events->devices[i];
-
+	array_each(device, events->devices, DRBD_EVENTS_VOLUMES) {
 		if (device->used && (!last || device->volume > last->volume) &&
 		    (!next || device->volume < next->volume))
 			next = device;
@@ -240,9 +232,7 @@ int drbd_events_only_minor(const struct drbd_events *events)
 
 static bool has_data(const struct drbd_events_peer *peer, unsigned volume)
 {
-	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
-		const struct drbd_events_device *device = &peer->devices[i];
-
+	array_each(device, peer->devices, DRBD_EVENTS_VOLUMES) {
 		if (device->used && device->volume == volume)
 			return device->established && device->disk == STORAGE_UPTODATE;
 	}
