@@ -38,7 +38,6 @@ enum {
 struct writer {
 	unsigned written;
 	uint64_t acknowledged[SIM_WRITES / 64];
-	unsigned acknowledged_count;
 	uint64_t forgiven[SIM_WRITES / 64]; /* the operator has accepted the loss of these */
 	/* On each node, a write that blocks on suspended I/O, or on a connection whose loss is not
 	   noticed yet. Its number + 1; 0: none. */

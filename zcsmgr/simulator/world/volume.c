@@ -30,7 +30,7 @@ static struct side *other_side(struct sim *sim, int node, int service)
 	return &sim->volumes[service].sides[volume_side(sim, node, service) == 0 ? 1 : 0];
 }
 
-bool volume_has_fencing(const struct sim *sim)
+static bool volume_has_fencing(const struct sim *sim)
 {
 	return sim->cluster.drbd_fencing == SIM_DRBD_STONITH;
 }

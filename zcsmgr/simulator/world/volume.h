@@ -103,7 +103,6 @@ bool link_has_parted(const struct sim *sim, int service);
 bool link_reaches(const struct sim *sim, int a, int b);
 
 struct side *side_of(struct sim *sim, int node, int service); /* NULL: that node has no replica */
-bool volume_has_fencing(const struct sim *sim);
 void volume_become_primary(struct sim *sim, int node, int service, struct side *side);
 void volume_call_handler(struct sim *sim, int node, int service, struct side *side, bool promoting);
 

@@ -15,7 +15,6 @@ static void acknowledge(struct sim *sim, int service, unsigned number)
 	struct writer *writer = &sim->writers[service];
 
 	add(writer->acknowledged, number);
-	writer->acknowledged_count++;
 	sim->numbers.acknowledged++;
 }
 
