@@ -143,6 +143,14 @@ const struct resource_config *config_next_resource(const struct service_config *
 	return NULL;
 }
 
+bool config_needs_unit(const struct service_config *service, const char *unit)
+{
+	for (unsigned i = 0; i < service->needs_count; i++)
+		if (strcmp(service->needs[i], unit) == 0)
+			return true;
+	return false;
+}
+
 bool config_is_drbd_device(const char *device)
 {
 	return strncmp(device, "/dev/drbd", strlen("/dev/drbd")) == 0;

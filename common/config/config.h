@@ -304,6 +304,9 @@ const struct resource_config *config_next_resource(const struct service_config *
 /* Whether any service has a resource of that type. */
 bool config_has_type(const struct config *config, enum resource_type type);
 
+/* Whether the unit is among the service's 'needs'. */
+bool config_needs_unit(const struct service_config *service, const char *unit);
+
 /* Whether device is one of DRBD, judged by its name alone. */
 bool config_is_drbd_device(const char *device);
 

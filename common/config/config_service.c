@@ -304,14 +304,6 @@ static void read_stack(struct reader *reader, const config_setting_t *group,
 
 /* 'needs' of a service: units that run on every node, which zcsmgr neither starts nor stops. */
 
-static bool is_needed(const struct service_config *service, const char *unit)
-{
-	for (unsigned i = 0; i < service->needs_count; i++)
-		if (strcmp(service->needs[i], unit) == 0)
-			return true;
-	return false;
-}
-
 static void read_units(struct reader *reader, const config_setting_t *list,
 		       struct service_config *service)
 {
@@ -320,7 +312,7 @@ static void read_units(struct reader *reader, const config_setting_t *list,
 
 		if (config_value_read_unit(reader, element, unit, sizeof(unit)) != 0)
 			continue;
-		if (is_needed(service, unit))
+		if (config_needs_unit(service, unit))
 			reader_fail(reader, element, "'needs' has '%s' twice; remove one", unit);
 		else
 			strcpy(service->needs[service->needs_count++], unit);
@@ -336,7 +328,7 @@ static void check_not_managed(struct reader *reader, const config_setting_t *set
 	    !config_has_node(manager, reader->node))
 		return;
 	config_each_resource(resource, manager, RESOURCE_SYSTEMD)
-		if (is_needed(service, resource->systemd.unit))
+		if (config_needs_unit(service, resource->systemd.unit))
 			reader_fail(
 				reader, setting,
 				"service '%s' needs '%s' on every node, but the stack of '%s' runs "

@@ -201,21 +201,14 @@ static bool is_system_unit(const char *unit)
 	return false;
 }
 
-static bool is_needed(const struct service_config *service, const char *unit)
-{
-	for (unsigned i = 0; i < service->needs_count; i++)
-		if (strcmp(service->needs[i], unit) == 0)
-			return true;
-	return false;
-}
-
 /* Reports a unit that the target starts, but that would be neither stopped nor monitored. */
 static void report_member(struct check *check, const struct systemd_unit *target,
 			  const char *member)
 {
 	const struct service_config *service = check->context->service;
 
-	if (is_system_unit(member) || is_needed(service, member) || is_listed(service, member))
+	if (is_system_unit(member) || config_needs_unit(service, member) ||
+	    is_listed(service, member))
 		return;
 	driver_report(check->report, FINDING_WARNING,
 		      "%s starts %s, which zcsmgr would neither stop nor monitor; add PartOf=%s to "
