@@ -44,13 +44,6 @@ void snapshot_runs_view_add(json_t *status)
 	}
 }
 
-static const char *age(char text[OUTPUT_DURATION_SIZE], const json_t *record, const char *key)
-{
-	double seconds = wall_time() - field_number(record, key);
-
-	return output_duration(text, seconds > 0 ? seconds : 0);
-}
-
 enum output_style snapshot_runs_view_describe(const json_t *service, const char *kind,
 					      char text[SNAPSHOT_RUN_TEXT_SIZE])
 {
@@ -62,17 +55,19 @@ enum output_style snapshot_runs_view_describe(const json_t *service, const char 
 		return OUTPUT_PLAIN;
 	if (field_is(record, "result", "scheduled")) {
 		text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s: no run yet; scheduled %s ago", kind,
-			    age(duration, record, "time"));
+			    output_age(duration, field_number(record, "time")));
 		return field_true(record, "overdue") ? OUTPUT_WARNING : OUTPUT_PLAIN;
 	}
 	text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s %s ago on %s: ", kind,
-		    age(duration, record, "time"), field_known(record, "node"));
+		    output_age(duration, field_number(record, "time")),
+		    field_known(record, "node"));
 	if (field_is(record, "result", "ok"))
 		text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "succeeded in %s",
 			    output_duration(duration, field_number(record, "duration_s")));
 	else if (field_number(record, "success_time") > 0)
 		text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s; last success %s ago",
-			    field_text(record, "result"), age(duration, record, "success_time"));
+			    field_text(record, "result"),
+			    output_age(duration, field_number(record, "success_time")));
 	else
 		text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s; none has succeeded yet",
 			    field_text(record, "result"));

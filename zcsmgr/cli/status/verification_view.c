@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "verification_view.h"
 
-#include "clocks.h"
 #include "field.h"
 #include "output.h"
 #include "text.h"
@@ -41,19 +40,13 @@ void verification_view_add(json_t *status)
 	}
 }
 
-static const char *age(char text[OUTPUT_DURATION_SIZE], const json_t *record, const char *key)
-{
-	double seconds = wall_time() - field_number(record, key);
-
-	return output_duration(text, seconds > 0 ? seconds : 0);
-}
-
 static void describe(const json_t *record, char line[LINE_SIZE])
 {
 	char duration[OUTPUT_DURATION_SIZE];
 
 	if (json_object_get(record, "time"))
-		text_append(line, LINE_SIZE, ", %s ago", age(duration, record, "time"));
+		text_append(line, LINE_SIZE, ", %s ago",
+			    output_age(duration, field_number(record, "time")));
 	if (field_is(record, "result", "equal"))
 		text_append(line, LINE_SIZE, ": replicas equal");
 	else if (field_is(record, "result", "different"))
@@ -68,7 +61,7 @@ static void describe(const json_t *record, char line[LINE_SIZE])
 			    field_number(record, "skipped_bytes") / 1024);
 	if (json_object_get(record, "unfinished"))
 		text_append(line, LINE_SIZE, "; the run that began %s ago has not finished",
-			    age(duration, record, "unfinished"));
+			    output_age(duration, field_number(record, "unfinished")));
 }
 
 void verification_view_print(FILE *out, const json_t *status)

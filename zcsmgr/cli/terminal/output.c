@@ -7,6 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "clocks.h"
 #include "control.h"
 #include "text.h"
 
@@ -182,6 +183,13 @@ const char *output_duration(char text[OUTPUT_DURATION_SIZE], double seconds)
 		snprintf(text, OUTPUT_DURATION_SIZE, "%llu d %llu h", whole / 86400,
 			 whole / 3600 % 24);
 	return text;
+}
+
+const char *output_age(char text[OUTPUT_DURATION_SIZE], double when)
+{
+	double seconds = wall_time() - when;
+
+	return output_duration(text, seconds > 0 ? seconds : 0);
 }
 
 const char *output_for(char text[OUTPUT_FOR_SIZE], double seconds)

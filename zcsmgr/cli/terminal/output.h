@@ -51,6 +51,9 @@ enum { OUTPUT_DURATION_SIZE = 32 };
 /* "0.4 s", "12 s", "3 min 20 s", "2 h 13 min", "5 d 3 h"; returns text. */
 const char *output_duration(char text[OUTPUT_DURATION_SIZE], double seconds);
 
+/* The duration since a wall-clock time, which is 0 if that lies in the future; returns text. */
+const char *output_age(char text[OUTPUT_DURATION_SIZE], double when);
+
 enum { OUTPUT_FOR_SIZE = OUTPUT_DURATION_SIZE + 8 };
 
 /* ", for 12 s", or nothing if it is less than a second; returns text. */
