@@ -5,6 +5,10 @@
  * The view is the totem ring id plus the sorted (nodeid, pid) list of the group. Group and quorum
  * events arrive on two sockets in any order, so they are combined only when both name the same
  * ring.
+ *
+ * A node has one daemon, but the group may list a dead process beside it, and perhaps only on some
+ * nodes: Corosync 3.1 replays the member list of a sync that was aborted. Of a node's processes,
+ * the one that has last sent a valid message counts, and only that one is in the view.
  */
 #include "presence.h"
 
@@ -41,17 +45,31 @@ static bool is_ghost(const struct core *core, uint32_t nodeid)
 	       !core->nodes[index].presence.in_ring;
 }
 
+/* The node's daemon in the process group, or NULL. */
+static const struct core_member *find_member(const struct core *core, uint32_t nodeid)
+{
+	int index = model_node(core, nodeid);
+	const struct core_member *found = NULL;
+
+	array_each(member, core->cluster.members, core->cluster.member_count)
+		if (member->nodeid == nodeid &&
+		    (!found ||
+		     (index != CORE_NONE && member->pid == core->nodes[index].presence.pid)))
+			found = member;
+	return found;
+}
+
 static void update_view(struct core *core)
 {
 	uint64_t view = DIGEST_OF_NOTHING;
 
 	view = digest_add_number(view, core->cluster.ring.nodeid);
 	view = digest_add_number(view, core->cluster.ring.seq);
-	for (unsigned i = 0; i < core->cluster.member_count; i++) {
-		if (is_ghost(core, core->cluster.members[i].nodeid))
+	array_each(member, core->cluster.members, core->cluster.member_count) {
+		if (is_ghost(core, member->nodeid) || member != find_member(core, member->nodeid))
 			continue;
-		view = digest_add_number(view, core->cluster.members[i].nodeid);
-		view = digest_add_number(view, core->cluster.members[i].pid);
+		view = digest_add_number(view, member->nodeid);
+		view = digest_add_number(view, member->pid);
 	}
 	if (view == 0) /* 0 is "none" */
 		view = 1;
@@ -73,14 +91,6 @@ static void keep_members(struct core *core, const struct core_member *members, u
 			core->cluster.members[at] = core->cluster.members[at - 1];
 		core->cluster.members[at] = members[i];
 	}
-}
-
-static const struct core_member *find_member(const struct core *core, uint32_t nodeid)
-{
-	for (unsigned i = 0; i < core->cluster.member_count; i++)
-		if (core->cluster.members[i].nodeid == nodeid)
-			return &core->cluster.members[i];
-	return NULL;
 }
 
 /* The node has a new daemon, so what we knew about the previous one is void. */
@@ -202,7 +212,8 @@ void presence_members(struct core *core, const struct core_event *event)
 	for (unsigned i = 0; i < event->members.left_count; i++) {
 		int index = model_node(core, event->members.left[i].nodeid);
 
-		if (index != CORE_NONE)
+		if (index != CORE_NONE &&
+		    event->members.left[i].pid == core->nodes[index].presence.pid)
 			vanished(core, index, event->members.left[i].reason);
 		/* Corosync reports the new ring next. Until then, the ring of this event is
 		   unknown. */
@@ -224,6 +235,22 @@ void presence_members(struct core *core, const struct core_event *event)
 	}
 	update_view(core);
 	update_record(core, REASON_VIEW, NULL, CORE_NONE, CORE_NONE, core->cluster.member_count);
+}
+
+bool presence_accept_sender(struct core *core, int index, uint32_t pid)
+{
+	struct node *node = &core->nodes[index];
+
+	if (pid == node->presence.pid)
+		return true;
+	array_each(member, core->cluster.members, core->cluster.member_count)
+		if (member->nodeid == node->nodeid && member->pid == pid) {
+			vanished(core, index, CORE_PROCDOWN);
+			appeared(core, index, pid);
+			update_view(core);
+			return true;
+		}
+	return false;
 }
 
 static bool is_in_ring(const struct core *core, uint32_t nodeid)

@@ -23,6 +23,7 @@
 #include "peer_state.h"
 #include "pledge.h"
 #include "preflight_check.h"
+#include "presence.h"
 #include "reload.h"
 #include "replica.h"
 #include "reports.h"
@@ -279,13 +280,14 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 	struct message message;
 	struct node *node;
 
-	if (index == CORE_NONE || !core->nodes[index].presence.present ||
-	    core->nodes[index].presence.pid != pid)
+	if (index == CORE_NONE || !core->nodes[index].presence.present)
 		return;
 	if (!message_decode(&message, bytes, size, core->settings.protocol))
 		return;
 	node = &core->nodes[index];
 	if (index == core->self && message.incarnation != core->cluster.incarnation)
+		return;
+	if (!presence_accept_sender(core, index, pid))
 		return;
 	if (counter_check_rejects(core, &message)) {
 		if (!node->daemon.leaps)
