@@ -81,7 +81,7 @@ def test_errors_say_what_to_do(lab):
     unknown = lab.zcsmgr(1, "move", "zimbra", "nobody", check=False)
     assert unknown.returncode == 1
     text = unknown.stdout + unknown.stderr
-    assert "nobody" in text or "node" in text
+    assert "nobody" in text
     assert lab.zcsmgr(1, "move", "nothing", check=False).returncode == 1
     assert lab.zcsmgr(1, "nonsense", check=False).returncode == 3
 
