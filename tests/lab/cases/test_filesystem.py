@@ -9,6 +9,7 @@ from support.drivers.netfs_util import Disk, Namespace, command
 from support.drivers.place import _ext4, _place, _xfs  # noqa: F401
 from support.manual import advice
 
+
 # ---- coming and going ---------------------------------------------------------------------------
 
 def test_it_comes_and_goes(place):
