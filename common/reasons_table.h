@@ -262,7 +262,7 @@
 	REASON(WHY_LINK_DOWN, WARNING, "a Corosync link from {other} to {node} is down", "") \
 	REASON(WHY_DEVICE_LOST, WARNING, "the quorum device does not vote for {node}: it is unreachable from there, or votes for another partition", "Check corosync-qnetd, and run `corosync-qdevice-tool -s` on {node}") \
 	REASON(WHY_DEVICE_STOPPED, WARNING, "the quorum device does not vote for {node}: corosync-qdevice is not running on {node}", "Run `systemctl start corosync-qdevice` there") \
-	REASON(WHY_QUORUM_SERVERS, WARNING, "the quorum device's vote does not count until all nodes have reported the same quorum server", "") \
+	REASON(WHY_QUORUM_SERVERS, WARNING, "the quorum device's vote does not count until all nodes have reported the same quorum host", "") \
 	REASON(WHY_OLDER, NOTICE, "zcsmgr on {node} is older than on the other nodes, which use its protocol", "") \
 	/* status: whether failover would work */ \
 	REASON(WHY_CANNOT_FENCE, WARNING, "{other} cannot fence {node}: the fence agent fails or gives a wrong answer there", "Run `zcsmgr check` on {other}") \

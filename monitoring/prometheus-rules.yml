@@ -3,6 +3,11 @@
 #
 # Each rule combines the views of all nodes. If Prometheus monitors several clusters, give each a
 # `cluster` label in its static_configs, or the rules treat them as one.
+#
+# Instead of ha_cluster_exporter's metrics, use zcsmgr_node_online and zcsmgr_node_standby for the
+# nodes, zcsmgr_resource_up and zcsmgr_resource_failed for resources, zcsmgr_service_failures for
+# the fail count (it returns to 0 after restart.window), zcsmgr_service_takeover_ready for
+# stonith_enabled, and zcsmgr_copy_* for DRBD.
 groups:
   - name: zcsmgr
     rules:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Installs zcsmgr on the two hosts of the group "zcsmgr", and runs `zcsmgr setup` on the first.
-# inventory.yml has the variables, and ansible.md in the manual the steps.
+# inventory.yml has the variables, and "Ansible" in setup.md of the manual the steps.
 - name: Install zcsmgr
   hosts: zcsmgr
   any_errors_fatal: true

@@ -26,7 +26,7 @@ def rows(shown: str) -> list[str]:
 
 
 def last_line(shown: str) -> str:
-    return " ".join(shown.split("\n\n")[-1].split("shows every event")[-1].split())
+    return " ".join(shown.split("\n\n")[-1].split("lists the recent events")[-1].split())
 
 
 # ---- the event log of a daemon that logged no outages --------------------------------------------
@@ -77,7 +77,7 @@ def test_bookkeeping_is_hidden_unless_asked_for(server: FakeServer) -> None:
     shown = history(server, records=events).stdout
     assert rows(shown) == ["0.0 s  NODE_LOST", "3.0 s  PROBLEM", "10.0 s  ACQUIRED",
                            "12.0 s  ACTIVE"]
-    assert "\n5 internal or repeated events hidden; `zcsmgr history --all` shows every event\n" in shown
+    assert "\n5 internal or repeated events hidden; `zcsmgr history --all` lists the recent events\n" in shown
     assert len(history(server, "--all", records=events).stdout.splitlines()) == len(events)
     assert json.loads(history(server, "--json", records=events).stdout) == events
 

@@ -120,8 +120,8 @@ struct sim {
 	bool giving_up; /* the operator is following the advice for two Outdated replicas */
 	int giving_up_node;
 	uint32_t old_state; /* the nodes whose state file has gone back, or was lost, as bits */
-	/* docs/rollback.md allows a full resync: a state file or its stamps were lost, or DRBD has
-	 * hung, or has replicated while the daemons could not watch each other. */
+	/* docs/virtual-machines.md allows a full resync: a state file or its stamps were lost, or
+	 * DRBD has hung, or has replicated while the daemons could not watch each other. */
 	bool was_unwatched;
 	struct watch watches[CONFIG_SERVICES];
 	int last_holder[CONFIG_SERVICES];

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The quorum server moves to a new machine, and the old one stays up. Two servers would give each node
+"""The quorum host moves to a new machine, and the old one stays up. Two servers would give each node
 a majority of its own."""
 
 import json
@@ -70,7 +70,7 @@ def test_two_servers_give_no_node_the_majority(lab, fencing, mail):
               f"{NEW}" in (warning(lab, node) or ""), pause=0.5)
     until("nothing else keeps failover from being ready",
           lambda: [one["code"] for one in lab.service(1)["failover"]["reasons"]] == [CODE], pause=0.5)
-    assert any("the nodes use different quorum servers" in text for text in findings(lab, "error"))
+    assert any("the nodes use different quorum hosts" in text for text in findings(lab, "error"))
     exchange_heartbeats(lab)
     for node in lab.nodes if fencing == "silent-bmcs" else ():
         lab.bmc_silence(node)

@@ -143,7 +143,7 @@ def test_replace_node_probes_the_ports_of_the_running_cluster(hosts):
     hosts.here.shell("for port in 25 5406 5500; do ip rule add iif lo dport $port prohibit; done")
     cluster, quorum, clients = python(hosts, REPLACE).splitlines()
     assert "astapor cannot reach UDP 5500 at 192.168.10.2. Neither firewalld nor ufw" in cluster
-    assert "quorum server 172.17.18.191 at TCP 5403" in quorum and "need TCP 25 on braavos" in clients
+    assert "quorum host 172.17.18.191 at TCP 5403" in quorum and "need TCP 25 on braavos" in clients
 
 
 def test_zcsmgrs_groups_give_their_ids_to_zimbras_and_etc_hosts_shows_what_is_disabled(hosts):

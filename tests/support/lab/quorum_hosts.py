@@ -42,7 +42,7 @@ def kind():
 
 def warning(lab, node):
     return next((one["text"] for one in (lab.status(node) or {"attention": []})["attention"]
-                 if "the same quorum server" in one["text"]), None)
+                 if "the same quorum host" in one["text"]), None)
 
 
 def connected_to(lab, node):

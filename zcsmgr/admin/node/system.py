@@ -57,7 +57,7 @@ def _module_fix(host: Host) -> str:
                 "`apt install linux-image-extra-virtual` for later kernels")
     if host.which("dnf") and not host.which("apt-get"):
         return f"With ELRepo: `dnf install {'kmod-drbd90' if version == '8' else 'kmod-drbd9x'}`"
-    return "drbd.md in the manual names the package"
+    return "requirements.md in the manual names the package"
 
 
 def _check_module(review: Review, host: Host) -> None:

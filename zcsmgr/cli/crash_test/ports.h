@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Tests whether the ports of a service's health checks can be reached through its VIP. The daemon
- * checks them from the active node itself, where no firewall is in the way. */
+/*
+ * Tests whether the ports of a service's health checks can be reached through its VIP. The daemon
+ * checks them from the active node itself, where no firewall is in the way.
+ *
+ * A port of a health check must accept connections, unless the check names another address.
+ * Zimbra's 7025 and 389 may refuse them, but must not be filtered. Without `checks`, the ports must
+ * behave alike on both nodes, and one must answer.
+ */
 #ifndef ZCSMGR_CLI_PORTS_H
 #define ZCSMGR_CLI_PORTS_H
 

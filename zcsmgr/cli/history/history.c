@@ -144,9 +144,8 @@ static enum cli_exit show_timeline(const struct cli_options *options, const json
 	else if (timeline_find(records, service, &timeline))
 		timeline_print(stdout, &timeline);
 	else
-		puts("This node's event log has no outage, failover, move or start.\n`zcsmgr "
-		     "history "
-		     "--all` shows every event.");
+		puts("This node's event log has no outage, failover, move or start.\n"
+		     "`zcsmgr history --all` lists the recent events.");
 	return CLI_DONE;
 }
 

@@ -283,8 +283,8 @@ void timeline_print(FILE *out, const struct timeline *timeline)
 	fputc('\n', out);
 	if (hidden > 0)
 		fprintf(out,
-			"%u internal or repeated event%s hidden; `zcsmgr history --all` shows "
-			"every event\n",
+			"%u internal or repeated event%s hidden; `zcsmgr history --all` lists "
+			"the recent events\n",
 			hidden, hidden == 1 ? "" : "s");
 	style = timeline_sum(timeline, text);
 	output_wrap(out, style, text, 0, 0);

@@ -24,6 +24,9 @@
  *
  * Without certainty in time, the answer is "unknown" and the disk stays frozen. We resume its I/O
  * as soon as one of the cases holds.
+ *
+ * While the disk is frozen, the resources above it do not count as failed, the service does not
+ * move, and a hung stop does not make the node self-fence.
  */
 #include "fence_peer.h"
 

@@ -11,6 +11,14 @@
  *
  * Each has the milliseconds since the last moment of service as its number, so the newest one is
  * enough for a reader, and for a daemon that starts during the outage.
+ *
+ * An outage begins: at the last heartbeat of a lost active node; at the first failed check of a
+ * failed resource; at a suspension of I/O, or at the peer's last heartbeat if the peer fell silent
+ * up to 11 s earlier; at the loss of the carrier; when the active node reports a lost gateway that
+ * a standby reaches, if that lasts 5 s; or when a planned command begins to stop the first
+ * resource. Its length is "at least" if this daemon started during the outage, and "at most" if it
+ * was restarted or disconnected meanwhile, or if the lost node ran without a daemon. A node that is
+ * cut off may serve until it is fenced; its peer still counts from the last heartbeat.
  */
 #ifndef ZCSMGR_OUTAGES_H
 #define ZCSMGR_OUTAGES_H

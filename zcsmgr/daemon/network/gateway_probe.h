@@ -10,6 +10,10 @@
  * PROBE_GATEWAY_ONLY makes a node fence at once. If both nodes got that result, both would be
  * powered off. The peer's silence therefore counts only at an address where the peer itself has
  * answered before.
+ *
+ * The daemons announce their own addresses on that interface to each other: the IPv4 address in the
+ * gateway's network, or else the link-local IPv6 address. An answer from a VIP that this node does
+ * not have also counts as the peer's.
  */
 #ifndef ZCSMGR_GATEWAY_PROBE_H
 #define ZCSMGR_GATEWAY_PROBE_H

@@ -5,6 +5,10 @@
  *
  * Lines contain names, numbers and the texts of `zcsmgr why`. Options of resources and fence agents
  * must stay out: see SECURITY.md.
+ *
+ * Timers, messages, good monitor results and successful writes of the state file are logged only if
+ * they lead to a decision or an action. All `why` lines of a service are logged when one of them
+ * changes; a countdown is not a change.
  */
 #ifndef ZCSMGR_DEBUG_LOG_H
 #define ZCSMGR_DEBUG_LOG_H

@@ -3,6 +3,10 @@
  * The messages between daemons that the core never sees. Each is a four-letter mark and JSON, and
  * goes to the whole process group, including its sender. A daemon ignores unknown keys and kinds.
  * Only peer_message.c knows the encoding.
+ *
+ * Any message may be lost. PEER_STATUS and PEER_MACS are sent again after a change or a join, and
+ * PEER_VIP_REACH is repeated. The loss of another one costs only a detail, such as a repeated
+ * alert.
  */
 #ifndef ZCSMGR_PEER_MESSAGE_H
 #define ZCSMGR_PEER_MESSAGE_H

@@ -171,7 +171,7 @@ static json_t *compare_servers(json_t *hosts)
 	if (!differ)
 		return NULL;
 	return host_finding(NULL, "error", "quorum device",
-			    "the nodes use different quorum servers, so the vote does not "
+			    "the nodes use different quorum hosts, so the vote does not "
 			    "count%s. " QUORUM_SERVER_FIX,
 			    servers);
 }

@@ -28,10 +28,10 @@ static const struct rule {
 	const char *fix;
 } rules[] = {
 	{"user.", "ids of user ", "error", ALWAYS, false,
-	 "Files on the shared disk are owned by UID and GID. Make them the same on every node: run "
+	 "Files on the replica are owned by UID and GID. Make them the same on every node: run "
 	 "usermod and groupmod on the standby"},
 	{"group.", "id of group ", "error", ALWAYS, false,
-	 "Files on the shared disk are owned by GID. Make it the same on every node: run groupmod "
+	 "Files on the replica are owned by GID. Make it the same on every node: run groupmod "
 	 "on the standby"},
 	{"member.", "membership in group ", "error", ALWAYS, false,
 	 "Without it, Postfix cannot read Zimbra's LDAP tables, and refuses every recipient. Add "
@@ -39,7 +39,7 @@ static const struct rule {
 	{"groups.", "groups of user ", "warning", NEVER, false,
 	 "Add the missing groups with `usermod -a -G`"},
 	{"major.system", "OS release", "error", ALWAYS, false,
-	 "The programs and data on the shared disk fit only one release. Finish the upgrade as "
+	 "The programs and data on the replica fit only one release. Finish the upgrade as "
 	 "described in " ZCSMGR_DOC_DIR "/changes.md, or reinstall the standby"},
 	{"major.drbd", "DRBD's major version", "warning", LATER, false,
 	 "The resource files are not compared meanwhile. Finish the upgrade as described "

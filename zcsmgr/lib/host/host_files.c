@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Digests of configuration files that are not on the shared disk. Zimbra's installer or an
-   administrator may have changed them on one node only. */
+/*
+ * Digests of configuration files that are not on the shared disk. Zimbra's installer or an
+ * administrator may have changed them on one node only.
+ *
+ * Corosync does not show which authkey it runs with. So a key that was replaced on both nodes, and
+ * not loaded, goes unnoticed.
+ */
 #include <fcntl.h>
 #include <glob.h>
 #include <stdio.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * All cases in which the simulator does not hold zcsmgr to a promise: SIM_EXCUSE(ID, name).
- * docs/promises.md explains each to users under that name. No include guard: see simulator.h.
+ * docs/dev/exceptions.md has the conditions of each, and docs/promises.md must describe each to
+ * users. No include guard: see simulator.h.
  */
 /* safety */
 SIM_EXCUSE(REPLACED_GUEST, "replaced-guest")

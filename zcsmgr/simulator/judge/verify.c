@@ -219,7 +219,7 @@ static bool is_well(const struct sim *sim, int node)
 }
 
 /* A node that was paused may have been replaced, and a peer with an old state file cannot tell. The
-   operator then chooses a replica, as docs/rollback.md says. */
+   operator then chooses a replica, as docs/virtual-machines.md says. */
 static bool awaits_choice(const struct sim *sim, int node, int peer)
 {
 	return sim->machines[node].woken_ms != 0 && (sim->old_state & node_bit(peer));

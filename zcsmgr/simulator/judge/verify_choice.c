@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * L1: whether the operator may have to choose a replica, by docs/rollback.md. There must be a cause
- * for a full resync, and no node that serves and has been running throughout.
+ * L1: whether the operator may have to choose a replica, by docs/virtual-machines.md. There must be
+ * a cause for a full resync, and no node that serves and has been running throughout.
  */
 #include "internal.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * L1: two nodes that power each other off stay off until an operator comes. That breaks the
- * promise, except in the classes that docs/promises.md lists. Those are counted.
+ * promise, except in the classes that docs/dev/exceptions.md lists. Those are counted.
  */
 #include "internal.h"
 #include "message.h"

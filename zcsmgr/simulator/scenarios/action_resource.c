@@ -201,7 +201,7 @@ static bool is_stale_primary(const struct sim *sim, const struct volume *volume,
 	return sim->machines[volume->nodes[index]].zombie && volume->sides[index].suspended;
 }
 
-/* As docs/promises.md advises, the operator resets a stale Primary, and keeps its peer's replica.
+/* The operator resets a stale Primary, and keeps its peer's replica.
  */
 bool action_discard(struct sim *sim, const struct sim_action *action)
 {

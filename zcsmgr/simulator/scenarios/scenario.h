@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Scenario files: a cluster, what happens to it, and what is expected then. docs/scenarios.md
+ * Scenario files: a cluster, what happens to it, and what is expected then. docs/dev/scenarios.md
  * describes the language.
  */
 #ifndef ZCSMGR_SCENARIO_H

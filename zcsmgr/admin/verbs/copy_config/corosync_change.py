@@ -157,11 +157,11 @@ class CorosyncChange:
         own = {one.ip for host in job.hosts for one in network.addresses(host)}
         if len(addresses) > 1 or addresses & {"", *own} or not (port.isdigit() and int(port) < 1 << 16):
             job.review.obstacle("qdevice", None, f"the quorum host '{name}', port {port}, must be the same "
-                                f"third machine for all nodes. Correct {corosync.CONFIG}, or /etc/hosts")
+                                f"for all nodes, and no node. Correct {corosync.CONFIG}, or /etc/hosts")
             return
         for host in job.hosts:
             if not network.reaches(host, min(addresses), int(port)):
-                job.review.obstacle("qdevice", host, f"no quorum server answers on {name}, TCP port {port}. "
+                job.review.obstacle("qdevice", host, f"no corosync-qnetd answers on {name}, TCP port {port}. "
                                     "Install and start corosync-qnetd there, and allow that port")
             if not host.which("systemctl"):
                 job.review.obstacle("qdevice", host, "restarting corosync-qdevice needs systemd. Run "

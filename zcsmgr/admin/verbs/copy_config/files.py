@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Copies the edited files by the rules of a plain `zcsmgr copy-config`, and puts the previous ones back.
 
-zcsmgr/cli/copy_config/config_files.h describes the requests, which use the open ssh session."""
+zcsmgr/cli/copy_config/config_files.h describes the requests, which use the open ssh session.
+
+The previous version of DRBD's files, the authkey and the alert commands is the one on the peer. So these
+files must be edited on one node only."""
 import difflib
 import json
 from typing import Callable, List

@@ -54,7 +54,7 @@ class Machine:
         ports.check(job.review, job.here, job.new, wanted)
         server, number = (values.get(f"quorum.device.net.{key}") for key in ("host", "port"))
         if server and not network.reaches(job.new, server, int(number or corosync.QNETD_PORT)):
-            job.review.obstacle("firewall", job.new, f"it cannot reach the quorum server {server} at TCP "
+            job.review.obstacle("firewall", job.new, f"it cannot reach the quorum host {server} at TCP "
                                 f"{number or corosync.QNETD_PORT}. Check its routes, and both firewalls")
         for vip in self._vips if wanted else []:
             served = ports.served(job.new, vip, has_other_servers=not zimbra_needs.may_have_mta(job.here))

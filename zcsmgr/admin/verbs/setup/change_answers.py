@@ -16,7 +16,7 @@ REPLACE_DISK = "attach the new disk, and run `zcsmgr replace-node NODE --disk-on
 OTHER_SERVICE = f"add the service to `services` in {cluster.CONFIG}, as examples.md in the manual shows"
 OTHER_VIP = (f"edit the DNS, /etc/hosts on both nodes, and `ip` in {cluster.CONFIG}, and run "
              "`zcsmgr copy-config --apply`, as changes.md in the manual describes")
-OTHER_DNS = f"edit the resource dns in {cluster.CONFIG}, or its key, as two-sites.md in the manual shows"
+OTHER_DNS = f"edit the resource dns in {cluster.CONFIG}, or its key, as setup.md in the manual shows"
 BY_HAND = {
     "--adopt": "this pair's service is highly available already, so leave the option out",
     "--service": OTHER_SERVICE,

@@ -54,7 +54,7 @@ def _require_own_record(pair: Pair, host: Host) -> None:
     if foreign:
         raise Refusal(f"{spec.name} leads to {', '.join(foreign)}, which the update would replace with a "
                       "VIP. Delete that record. If a router translates the VIPs, leave --dns-server and "
-                      "--dns-key out, and follow two-sites.md in the manual")
+                      "--dns-key out, and follow setup.md in the manual")
     if _own_records(spec, host, "AAAA"):
         raise Refusal(f"{spec.name} also has an AAAA record, which the update would leave at the old site. "
                       "Delete that record")
@@ -85,7 +85,7 @@ def check(pair: Pair) -> None:
     if not spec.dns_server:
         if spec.peer_vip:
             review.note(f"Nothing will lead clients to {spec.peer_vip} after a failover. Give --dns-server "
-                        "and --dns-key, or add your provider's agent, as two-sites.md in the manual shows.")
+                        "and --dns-key, or add your provider's agent, as setup.md in the manual shows.")
     elif not spec.peer_vip or ":" in spec.vip + spec.peer_vip:
         review.obstacle("dns", None, "--dns-server needs --peer-address, and both VIPs must be IPv4")
     elif not key(pair):

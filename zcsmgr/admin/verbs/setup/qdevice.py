@@ -31,8 +31,8 @@ def _connect(pair: Pair) -> Host:
     except Interrupted:
         raise
     except Failure as failure:
-        raise Refusal(f"no quorum server answers on {host_of(pair.spec.qdevice)}, TCP port {QNETD_PORT}, and "
-                      f"it cannot be set up: {failure}")
+        raise Refusal(f"no corosync-qnetd answers on {host_of(pair.spec.qdevice)}, TCP port {QNETD_PORT}, "
+                      f"and it cannot be set up: {failure}")
 
 
 def _clean_up(host: Host) -> None:
@@ -101,8 +101,8 @@ def _actions(pair: Pair) -> List[Action]:
     if not address or address in [pair.spec.vip, *(own.ip for host in pair.hosts
                                                    for own in network.addresses(host))]:
         raise Refusal(f"{pair.spec.qdevice} is unknown, or one of the nodes. Give --qdevice the address of a "
-                      "third machine")
-    waits = [wait(host, f"the quorum server at {address}",
+                      "quorum host")
+    waits = [wait(host, f"the quorum host at {address}",
                   partial(network.reaches, host, address, QNETD_PORT),
                   f"Allow TCP port {QNETD_PORT} on that machine") for host in pair.hosts]
     return waits if all(one.is_done() for one in waits) else _server_actions(pair) + waits

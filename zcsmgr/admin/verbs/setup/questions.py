@@ -193,7 +193,7 @@ class Interview:
         if is_open and self._console.interactive:
             self._console.paragraph(
                 "A lost node must be proved off before its peer takes over. With a fence device for each "
-                "node and a quorum device on a third machine, that is automatic after any single failure. A "
+                "node and a quorum device on a quorum host, that is automatic after any single failure. A "
                 "fence device looks like this: fence_ipmilan,ip=192.0.2.1,username=admin,lanplus=1")
         for host, node in self._pair.members:
             self._fence_device(host, node, is_open or bool(options.fence))

@@ -26,7 +26,7 @@ def measure(pair: Pair) -> None:
                      "--link chooses a network that both nodes have, such as that of a VPN.")
     if spec.peer_vip and spec.service == "zimbra":
         pair.review.note(f"Add {spec.peer_vip} to Zimbra's trusted networks, and to your SPF and PTR "
-                         "records. See two-sites.md in the manual.")
+                         "records. See setup.md in the manual.")
 
 
 def check_third_vote(pair: Pair) -> None:

@@ -26,7 +26,7 @@ def _require_newest_data(pair: Pair) -> None:
     volumes = drbd.section(here, spec.resource, here.uname).volumes
     if spec.adoption and volumes != [spec.volume(spec.nodes[0])]:
         raise Refusal(f"the disks of {spec.resource} have changed since the adoption. Go back by hand, as "
-                      "adopt.md in the manual describes")
+                      "\"Going back\" in setup.md of the manual describes")
     others = [one["name"] for one in cluster.status(here)["services"] if one["name"] != spec.service]
     if others:
         raise Refusal(f"the cluster also runs {', '.join(others)}. Remove that from zcsmgr.conf first")

@@ -3,7 +3,11 @@
 
 If a buffer is changed while it is being written, the two disks can get different data until the buffer is
 written again. DRBD marks such a block as out of sync, and a later verification never clears a mark. So the
-marks prove nothing, and each run is judged by what it logs."""
+marks prove nothing, and each run is judged by what it logs.
+
+The rounds compare at most 256 MiB in 256 ranges. If more blocks differed, and all that were compared again
+are equal, the run has no result, and the previous result stays. DRBD 9 skips blocks that are being
+written; the result says how much was never compared."""
 import time
 from collections import Counter
 from typing import Iterable, List, NamedTuple

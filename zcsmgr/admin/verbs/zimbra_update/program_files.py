@@ -1,5 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The files below /opt/zimbra that are neither mail nor configuration, and the removal of obsolete ones."""
+"""The files below /opt/zimbra that are neither mail nor configuration, and the removal of obsolete ones.
+
+Obsolete are the files that only earlier versions of a package had, the temporary files of dpkg and rpm,
+and a jar of no package if a package has a newer version of it in the same directory. The removal follows
+no symbolic link. Files that no list names stay, as after an interrupted installer that the other node has
+finished with newer packages."""
 import errno
 import filecmp
 import os

@@ -27,7 +27,7 @@ Plan = Dict[str, Any]
 QUESTION = "Undo the update? Zimbra is restarted once."
 SETTINGS = (LOCALCONFIG, "conf/my.cnf", "common/etc/java/cacerts")  # An update may break these too.
 MAIN_CF = "common/conf/main.cf"  # zmconfigd only edits it, so it has the administrator's settings too.
-RESTORE = "Install a newer patch, or restore a backup from before the update; see restore.md in the manual"
+RESTORE = "Install a newer patch, or restore a backup from before the update; see backup.md in the manual"
 NAMES_SHOWN = 20
 
 

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Detects that the writes of a Primary wait for its peer, because the replication link or the
-   peer's disk is slow. DRBD stays Connected meanwhile, and reports no event. */
+/*
+ * Detects that the writes of a Primary wait for its peer, because the replication link or the
+ * peer's disk is slow. DRBD stays Connected meanwhile, and reports no event.
+ *
+ * DRBD 8.4 stays connected over a slow link. With a slow peer disk it disconnects after ko-count x
+ * timeout, freezes its writes until the peer is outdated, and connects again.
+ */
 #ifndef ZCSMGR_DRBD_SLOW_PEER_H
 #define ZCSMGR_DRBD_SLOW_PEER_H
 

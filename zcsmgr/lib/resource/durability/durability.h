@@ -3,6 +3,10 @@
  * `check` for the servers of docs/examples.md: whether they sync a write before they acknowledge
  * it, and keep their data on the service's file systems. The servers' own tools are asked, since
  * a setting can come from many places.
+ *
+ * Unlike Zimbra, these servers need no help with the files that they replace. Dovecot 2.3 syncs its
+ * UID list, keywords and subscriptions, and PostgreSQL 15 syncs postgresql.auto.conf. Only indexes
+ * and caches are not synced, and those are rebuilt.
  */
 #ifndef ZCSMGR_DURABILITY_H
 #define ZCSMGR_DURABILITY_H

@@ -8,6 +8,9 @@
  * either unmounted while idle, or remounted read-only before a lazy unmount. Only a dead server
  * gets no proof, because it must not block a failover: its users are killed, and its mounts are
  * unmounted lazily. In either case the processes of the mount (filesystem_helpers.h) must exit.
+ *
+ * The kernel refuses the read-only remount while a file is open for writing, as by a loop device;
+ * the stop then fails. Users of a mount that somebody has detached with `umount -l` are not found.
  */
 #include <errno.h>
 #include <signal.h>

@@ -5,6 +5,8 @@
  * it is used, and then the wrong processes would be killed.
  *
  * mount_users_kernel.h finds the users that are not processes.
+ *
+ * Before Linux 5.6, an open file in transit on a Unix socket cannot be found.
  */
 #ifndef ZCSMGR_MOUNT_USERS_H
 #define ZCSMGR_MOUNT_USERS_H

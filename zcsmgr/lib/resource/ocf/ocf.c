@@ -9,6 +9,17 @@
  * the resource has not run since boot or its last stop, and there is nothing to stop. So an agent
  * that is missing on this node, or refuses to run here, does not make the node self-fence. The
  * marker's size is an enum history.
+ *
+ * "Failed" from `monitor` is not "stopped", since a hung server gives the same answer. After a
+ * successful `stop` it is accepted only if the resource has not been up since boot or its last
+ * stop, or if its start left processes and all of them are gone.
+ *
+ *   exit code    monitor                                   start, stop
+ *   0, 190       running                                   done
+ *   8, 191       running                                   failed
+ *   2 to 6       failed; stopped in a new daemon's probe   refused: what never ran needs no stop
+ *   7            failed; stopped in a new daemon's probe   failed; stop: done if `monitor` agrees
+ *   other        failed                                    failed
  */
 #include <errno.h>
 #include <stdio.h>

@@ -3,6 +3,18 @@
 #
 # Asks Zimbra's servers for their settings, through their own tools. Sourced by zimbra-check and
 # zimbra-enable-sync. The Zimbra user owns those tools, so root never runs them.
+#
+# The settings that lose data in a failover, with Zimbra's defaults:
+#
+#   innodb_flush_log_at_trx_commit = 0
+#       MariaDB writes its log once a second. A mail's file survives, but its row does not.
+#   olcDbNoSync = TRUE
+#       OpenLDAP never syncs. Changes are lost, and the database may not open again.
+#   ldap_db_envflags and ldap_accesslog_envflags = "writemap nometasync"
+#       The last change is lost. zmconfigd copies these keys to olcDbEnvFlags.
+#
+# The redo log does not make up for MariaDB's setting. After a crash, mailboxd replays only the
+# committed operations of the last 10 s, and counts those from its own restart.
 
 # run_as_zimbra FUNCTION [DIRECTORY [USER]]: replaces this shell with one of the Zimbra user, which
 # calls the function. The functions travel as text, since that user may be unable to read this file.
