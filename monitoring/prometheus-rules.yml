@@ -7,7 +7,7 @@
 # Instead of ha_cluster_exporter's metrics, use zcsmgr_node_online and zcsmgr_node_standby for the
 # nodes, zcsmgr_resource_up and zcsmgr_resource_failed for resources, zcsmgr_service_failures for
 # the fail count (it returns to 0 after restart.window), zcsmgr_service_takeover_ready for
-# stonith_enabled, and zcsmgr_copy_* for DRBD.
+# stonith_enabled, and zcsmgr_copy_current for DRBD.
 groups:
   - name: zcsmgr
     rules:
