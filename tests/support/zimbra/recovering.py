@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Replaces the servers of the quick stand-in, on a driver_host.Host, by those of
-tests/zimbra/quick/recovering."""
+"""Installs the quick stand-in on a host, with the servers of tests/zimbra/quick/recovering."""
 
 import os
 import shutil
@@ -21,8 +20,10 @@ def install(host, *roles, address="127.0.0.1"):
     services = ("zmconfigd", *roles)
     for folder in ("db/data", "common/sbin"):
         os.makedirs(f"{root}/{folder}", exist_ok=True)
-    for name in ("recovering/server", "recovering/serverctl", "recovering/servicectl", "../description.py"):
+    for name in ("recovering/server", "recovering/serverctl", "recovering/servicectl", "../description",
+                 "../description.py"):
         shutil.copy(os.path.join(cluster.QUICK_ZIMBRA, name), f"{root}/libexec")
+    shutil.copy(os.path.join(cluster.QUICK_ZIMBRA, "zmcontrol"), f"{root}/bin")
     programs = {}
     for service in services:
         servers = SERVERS_OF[service]
