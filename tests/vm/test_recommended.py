@@ -13,10 +13,16 @@ LAB = {"mode": "recommended"}
 STALL_S = 25
 
 
+class TwoProcessors(Machines):
+    # As docs/virtual-machines.md requires. Corosync runs at real-time priority, and can occupy a single
+    # processor for minutes after both nodes have started it at once.
+    PROCESSORS = "2"
+
+
 @pytest.fixture(scope="module")
 def kind():
     """Machines of its own: those that the other tests share have no third vote."""
-    return Machines
+    return TwoProcessors
 
 
 @pytest.fixture
