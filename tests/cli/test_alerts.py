@@ -5,7 +5,6 @@ import email.policy
 import http.server
 import json
 import os
-import pathlib
 import socketserver
 import struct
 import threading
@@ -14,8 +13,8 @@ import pytest
 
 from support.cli.command import run
 from support.cli.machine import require
+from support.paths import SOURCE
 
-SOURCE = pathlib.Path(__file__).parents[2]
 ZABBIX = SOURCE / "build-packages" / "zabbix-agent" / "usr" / "bin"  # unpacked by tests/install
 CONFIG = """services = ( { name = "wiki"; nodes = [ "lys" ];
   stack = ( { type = "filesystem"; device = "/dev/sdz1"; directory = "/srv"; fstype = "ext4"; } ); } );

@@ -1,17 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr import`, the examples and `zcsmgr check` all have the times of `zcsmgr setup`."""
-import pathlib
 import re
 
 import pytest
 
 from support.cli.cibs import NODES, cib, disk, imported, pairs, primitive, tag, text_of
 from support.cli.command import run
+from support.paths import SOURCE
 
 from node.timing import TIMINGS
 from verbs.setup.files import CONTINUE_ALONE_S
 
-SOURCE = pathlib.Path(__file__).parents[2]
 SETUP = TIMINGS["patient"]
 SBD = primitive("sbd", "stonith:fence_sbd")
 

@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The importer's lengths and its number of settings are the daemon's. test_import_rules.py has the rest."""
 
-import pathlib
 import re
 import sys
 
 import pytest
 
+from support.paths import SOURCE
+
 from verbs.importer import limits
 
-SOURCE = pathlib.Path(__file__).parents[2]
 sys.dont_write_bytecode = True
 
 

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr import` follows the daemon's rules: it asks for them, or has a limit that is compared here."""
-import pathlib
 import re
 import shutil
 import subprocess
@@ -10,10 +9,9 @@ import pytest
 from support.cli.cibs import cib, primitive
 from support.cli.command import BUILD
 from support.cli.conversions import FAILED, REFUSED, UNIT, WIKI, convert, import_text, options  # noqa: F401
+from support.paths import SOURCE
 
 from verbs.importer import limits
-
-SOURCE = pathlib.Path(__file__).parents[2]
 
 
 @pytest.mark.parametrize("agent, flaw", [("fence_scsi", "disconnects a node from its storage"),

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """packaging/tarball, in a small repository. tests/package builds the packages from the real tarball."""
-import pathlib
 import shutil
 import subprocess
 
@@ -8,8 +7,8 @@ import pytest
 
 from support.cli.command import DEADLINE_S, ENVIRONMENT
 from support.cli.machine import require
+from support.paths import SOURCE
 
-SOURCE = pathlib.Path(__file__).parents[2]
 UNPACK = "mkdir ../unpacked; tar -xf \"$(packaging/tarball)\" -C ../unpacked; cd ../unpacked/*"
 CHECKSUM = 'cat "$(packaging/tarball).sha256"'
 
