@@ -407,7 +407,7 @@ def test_an_interface_that_is_renamed_keeps_it(lan, address):
     node = lan.hosts["a"]
     assert address.outcome("start") == ("ok", "")
     node.run("sh", "-ec", "ip link set eth0 down; ip link set eth0 name ens3; ip link set ens3 up")
-    until("it is told", lambda: address.outcome("monitor")[1].startswith(f"VIP {IP4} is on ens3"), 5)
+    until("the report", lambda: address.outcome("monitor")[1].startswith(f"VIP {IP4} is on ens3"), 5)
     assert address.outcome("monitor")[0] == "ok"
     assert address.outcome("probe")[0] == "up"
     assert address.outcome("stop") == ("ok", "")

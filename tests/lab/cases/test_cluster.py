@@ -434,7 +434,7 @@ def test_without_a_quorum_provider_it_is_refused_with_the_cure(pair, probe):
     node.configure(quorum="")
     node.run("corosync")
     one = probe(node)
-    until("the cure", lambda: "corosync_votequorum" in one.log.read_text(), 10)
+    until("the advice", lambda: "corosync_votequorum" in one.log.read_text(), 10)
     told = one.log.read_text()
     time.sleep(1.2)
     assert one.log.read_text() == told  # once

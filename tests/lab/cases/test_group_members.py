@@ -16,7 +16,7 @@ LAB = {"mode": "fencing"}
 def test_a_silent_member_with_a_lower_pid_does_not_hide_the_daemon(lab, mail, node):
     def wait_members(count):
         lab.until(f"the group has {count} members", lambda: all(
-            lab.news(one, "VIEW")[-1:] and lab.news(one, "VIEW")[-1]["number"] == count for one in lab.nodes))
+            (views := lab.news(one, "VIEW")) and views[-1]["number"] == count for one in lab.nodes))
 
     command = lab.command(node, [f"{BUILD}/bin/cluster_probe"])
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL):
