@@ -256,6 +256,18 @@ static void a_split_brain_lasts_until_both_are_connected(void **state)
 	assert_false(facts().split_brain);
 }
 
+/* DRBD 8.4 reports the result of the fence-peer handler after it has destroyed the connection. */
+static void a_change_of_the_peers_disk_revives_no_connection(void **state)
+{
+	struct storage storage = after(dump_84, "destroy connection name:optzimbra " PEER "\n"
+						"change peer-device name:optzimbra " PEER
+						" volume:0 peer-disk:Outdated\n");
+
+	(void)state;
+	assert_int_equal(storage.link, STORAGE_STANDALONE);
+	assert_false(storage.listening);
+}
+
 static void a_split_brain_that_a_policy_solves_is_none(void **state)
 {
 	struct storage storage = after(
@@ -522,6 +534,7 @@ int main(void)
 		cmocka_unit_test(a_resync_is_followed),
 		cmocka_unit_test(frozen_io_is_suspended),
 		cmocka_unit_test(a_split_brain_lasts_until_both_are_connected),
+		cmocka_unit_test(a_change_of_the_peers_disk_revives_no_connection),
 		cmocka_unit_test(a_split_brain_that_a_policy_solves_is_none),
 		cmocka_unit_test(without_the_second_helper_standalone_tells_a_split_brain),
 		cmocka_unit_test(an_operators_disconnect_is_no_split_brain),

@@ -17,6 +17,11 @@ services = (
 """
 
 
+def with_path(command, path):
+    """Lets the command find its tools in the directory `path` first, if that is given."""
+    return ["env", f"PATH={path}:{nodes.LAB}:/usr/sbin:/usr/bin:/sbin:/bin", *command] if path else command
+
+
 class Driver:
     def __init__(self, node, more="", resource="r0"):
         self.node, self.config = node, node.dir / "zcsmgr.conf"
@@ -28,9 +33,7 @@ class Driver:
                 function, "zimbra", "drbd", *options]
 
     def call(self, function, timeout=20, path=None):
-        command = self.command(function, "--timeout", str(timeout))
-        if path:
-            command = ["env", f"PATH={path}:{nodes.LAB}:/usr/sbin:/usr/bin:/sbin:/bin", *command]
+        command = with_path(self.command(function, "--timeout", str(timeout)), path)
         done = self.node.run(*command, timeout=timeout + 20)
         assert done.code == 0 or (done.code in (1, 2) and done.out), f"{function}: {done}"
         lines = [json.loads(line) for line in done.out.splitlines()]
@@ -44,8 +47,8 @@ class Driver:
 class Watch:
     """Reads what a watch tells, as it comes."""
 
-    def __init__(self, driver):
-        self.process = driver.node.start(*driver.command("watch"), stdout=subprocess.PIPE,
+    def __init__(self, driver, path=None):
+        self.process = driver.node.start(*with_path(driver.command("watch"), path), stdout=subprocess.PIPE,
                                          stderr=subprocess.DEVNULL)
         self.lines = queue.Queue()
         self.told = []

@@ -32,8 +32,8 @@ def pair(request):
 def watch():
     opened = []
 
-    def opener(driver):
-        opened.append(Watch(driver))
+    def opener(driver, path=None):
+        opened.append(Watch(driver, path))
         return opened[-1]
     yield opener
     for one in opened:

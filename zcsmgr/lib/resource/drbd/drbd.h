@@ -40,7 +40,7 @@ bool drbd_query(struct driver_context *context, struct drbd_events *events);
 /* Calls `drbdadm VERB` for the resource. If that fails, context->text says why. */
 bool drbd_call(struct driver_context *context, const char *verb);
 
-/* Marks a resource that is held (drbd_hold.h). Removed once it has connected, or is about to. */
+/* Marks a resource that is held (drbd_hold.h). Removed when it leaves StandAlone. */
 #define DRBD_HELD "held"
 /*
  * Marks a resource from the start of a bring-up until that succeeds. `drbdadm up` attaches the disk

@@ -122,7 +122,9 @@ static struct drbd_events_peer *find_peer(struct drbd_events *events, int id, in
 		events->overflow = 1;
 		return NULL;
 	}
-	*free_place = (struct drbd_events_peer){.used = 1, .id = id};
+	/* StandAlone until an event says otherwise: DRBD 8.4 reports the fence-peer handler's result
+	   as a change of the peer's disk, after it has destroyed the connection. */
+	*free_place = (struct drbd_events_peer){.used = 1, .id = id, .stand_alone = 1};
 	return free_place;
 }
 

@@ -117,7 +117,8 @@ bool drbd_bring_up(struct driver_context *context, bool held)
 
 /* ---- holding and connecting ----------------------------------------------------------------- */
 
-/* The monitor removes the marker if DRBD connects just before the disconnect. */
+/* The marker stays after a failure, because the kernel may finish the disconnect after drbdadm has
+   timed out. The second mark() is for a monitor that has started meanwhile, and has removed it. */
 static bool disconnect(struct driver_context *context, const struct drbd_events *events)
 {
 	return mark(context) && drbd_near_disconnect_by_force(context, events) && mark(context);

@@ -338,12 +338,28 @@ static enum generations plan_generations(struct watch *watch)
 	return GENERATIONS_READ;
 }
 
-static bool is_connected(const struct drbd_events *events)
+static bool is_connecting_or_connected(const struct drbd_events *events)
 {
 	struct storage storage;
 
 	drbd_events_storage(events, &storage);
-	return storage.link == STORAGE_CONNECTED;
+	return storage.link > STORAGE_STANDALONE;
+}
+
+/* A hold ends when the resource leaves StandAlone, whoever has connected it. The later step from
+   Connecting to Connected does not count, because the disconnect of a new hold may be pending. The
+   kernel is asked again, because an event may be older than the hold. */
+static void end_hold(struct watch *watch, const char *resource)
+{
+	struct drbd_events current;
+	struct drbd_result result;
+
+	if (!drbd_is_marked(resource, DRBD_HELD) ||
+	    drbd_tool_look(resource, GENERATIONS_MS, &current, &result) != 0)
+		return;
+	drbd_near_expect(watch->context, &current);
+	if (is_connecting_or_connected(&current))
+		drbd_unmark(resource, DRBD_HELD);
 }
 
 static int take_events(struct watch *watch)
@@ -357,13 +373,13 @@ static int take_events(struct watch *watch)
 		return -1;
 	for (unsigned i = 0; i < watch->disk.count; i++) {
 		struct drbd_events *events = &watch->disk.resources[i];
-		bool was_connected = is_connected(events);
+		bool was_stand_alone = !is_connecting_or_connected(events);
 
 		if (!drbd_events_feed(events, data, (size_t)got))
 			return -1;
 		drbd_near_remember(events);
-		if (!was_connected && is_connected(events)) /* perhaps by the operator */
-			drbd_unmark(events->resource, DRBD_HELD);
+		if (was_stand_alone && is_connecting_or_connected(events))
+			end_hold(watch, events->resource);
 	}
 	return report_state(watch, plan_generations(watch));
 }
