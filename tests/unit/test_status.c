@@ -219,6 +219,32 @@ static void a_dead_replication_link_is_shown_with_what_to_check(void **state)
 	expect("warning", "Connecting. If this lasts, check the replication link; `drbdadm dump`");
 }
 
+static void a_standalone_replica_is_shown_with_the_command_that_connects_it(void **state)
+{
+	json_t *lines;
+
+	(void)state;
+	status.services[0].storage[0].link = STORAGE_CONNECTING;
+	status.services[0].storage[1].link = STORAGE_STANDALONE;
+	lines = explain(&situation);
+	assert_true(contains(lines, "warning", "run `drbdadm connect RESOURCE` on that node"));
+	assert_false(contains(lines, "warning", "replication link"));
+	json_decref(lines);
+}
+
+static void a_split_brain_gets_no_advice_to_connect(void **state)
+{
+	json_t *lines;
+
+	(void)state;
+	status.services[0].storage[0].split_brain = true;
+	status.services[0].storage[1].link = STORAGE_STANDALONE;
+	lines = explain(&situation);
+	assert_true(contains(lines, "warning", "StandAlone"));
+	assert_false(contains(lines, "warning", "drbdadm connect"));
+	json_decref(lines);
+}
+
 static void the_link_is_not_blamed_while_zcsmgr_keeps_drbd_disconnected(void **state)
 {
 	json_t *lines;
@@ -956,6 +982,8 @@ int main(void)
 		TEST(accept_loss_is_not_advised_while_both_nodes_are_online),
 		TEST(without_quorum_the_advised_confirmation_is_one_that_is_accepted),
 		TEST(a_dead_replication_link_is_shown_with_what_to_check),
+		TEST(a_standalone_replica_is_shown_with_the_command_that_connects_it),
+		TEST(a_split_brain_gets_no_advice_to_connect),
 		TEST(the_link_is_not_blamed_while_zcsmgr_keeps_drbd_disconnected),
 		TEST(a_banned_node_that_is_tried_again_is_explained),
 		TEST(an_older_version_is_named_until_it_is_upgraded),

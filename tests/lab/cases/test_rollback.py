@@ -196,6 +196,7 @@ def test_unrelated_data_is_named_and_resynced(lab, mail, tmp_path):
         lab.exec(2, "drbdadm", "disconnect", "optzimbra")
         mail.flows()
         assert lab.storage(2)["link"] == "StandAlone", "the operator's disconnect stands"
+        until("status names the fix", lambda: lab.is_told(1, "run `drbdadm connect RESOURCE`"), 20)
         lab.exec(2, "drbdadm", "connect", "optzimbra")
         lab.wait_sync()
     snapshot.restore()

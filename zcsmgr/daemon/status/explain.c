@@ -21,6 +21,8 @@ enum {
 		30 * 60, /* a step of `copy-config --apply` is over by then, even with a restart */
 };
 
+#define LINK_ADVICE "If this lasts, check the replication link; `drbdadm dump` shows its addresses"
+
 struct list {
 	const struct situation *situation;
 	const struct core_status *status;
@@ -401,17 +403,29 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	add_line(list, line);
 }
 
+/* Advises on a replica that is not connected although its nodes are online. A split brain has its
+   own advice, and a StandAlone peer is no fault of the link. */
+static const char *link_advice(const struct list *list, unsigned index, unsigned node)
+{
+	const struct storage *all = list->status->services[index].storage;
+	bool link_fails = list->status->nodes[node].self && !all[node].held;
+
+	array_each(storage, all, list->status->node_count) {
+		if (storage->split_brain || absent_node(list, (int)index) != 0)
+			return "";
+		link_fails = link_fails && storage->link != STORAGE_STANDALONE;
+	}
+	if (all[node].link == STORAGE_STANDALONE)
+		return "If that is not intended, run `drbdadm connect RESOURCE` on that node";
+	return link_fails ? LINK_ADVICE : "";
+}
+
 /* tool_fails: another line has the cause. */
 static void about_disk(struct list *list, unsigned index, unsigned node, bool tool_fails)
 {
 	const struct storage *storage = &list->status->services[index].storage[node];
 	struct reason reason =
 		situation_reason(REASON_WHY_UNLINKED, (int)index, list->status->nodes[node].nodeid);
-	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
-	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
-			  !storage->held && !tool_fails && absent_node(list, (int)index) == 0;
-	const char *advice =
-		"If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
 
 	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED &&
@@ -419,7 +433,7 @@ static void about_disk(struct list *list, unsigned index, unsigned node, bool to
 		add_line(list,
 			 situation_advise(situation_statement(list->situation, &reason, ": %s",
 							      names_link(storage->link)),
-					  link_fails ? advice : ""));
+					  tool_fails ? "" : link_advice(list, index, node)));
 	if (storage->syncing)
 		snprintf(resync, sizeof(resync), ", resync %u %% done",
 			 list->situation->steady ? 0 : storage->percent);
