@@ -70,7 +70,7 @@ def test_a_disconnect_that_takes_effect_after_its_timeout_is_a_hold(pair, watch,
 
 
 def test_an_event_that_arrives_late_ends_no_hold(pair, watch, version):
-    """The monitor also queries the kernel, so it may know of StandAlone before it reads the events before that."""
+    """The monitor also queries the kernel, so it may see StandAlone before it reads older events."""
     driver, late_events = Driver(pair.a), pair.a.dir / "late-events"
     os.mkfifo(late_events)
     watching = watch(driver, fake_tool(pair.a, "drbdsetup", f"""

@@ -122,8 +122,8 @@ static struct drbd_events_peer *find_peer(struct drbd_events *events, int id, in
 		events->overflow = 1;
 		return NULL;
 	}
-	/* StandAlone until an event says otherwise: DRBD 8.4 reports the fence-peer handler's result
-	   as a change of the peer's disk, after it has destroyed the connection. */
+	/* StandAlone until an event says otherwise: DRBD 8.4 reports the result of the fence-peer
+	   handler as a change of the peer's disk, after it has destroyed the connection. */
 	*free_place = (struct drbd_events_peer){.used = 1, .id = id, .stand_alone = 1};
 	return free_place;
 }
