@@ -2,6 +2,7 @@
 """`zcsmgr zimbra-update` and its undo on a mailbox server whose LDAP, MTA and proxy are other machines."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -23,6 +24,11 @@ def site():
 
 def last_start(site):
     return [one for one in site.history(1) if one["code"] == "STARTED"][-1]["detail"]
+
+
+def lacks_ldap(site):
+    """Whether the active node has noticed the outage. The standby may notice it earlier."""
+    return any(line["code"] == "WHY_LDAP" and line["about"] == "astapor" for line in site.service(1)["why"])
 
 
 def test_an_undo_ends_every_server_of_the_patched_programs(site):
@@ -84,10 +90,32 @@ def test_neither_an_update_nor_an_undo_begins_while_ldap_hangs(site):
     site.clear_events()
     site.edge.hang()
     try:
-        site.until("the outage is noticed", lambda: "WHY_LDAP" in site.why(1), 120, 0.5)
+        site.until("the outage is noticed", lambda: lacks_ldap(site), 120, 0.5)
         for options in ([], ["--undo"]):
             answer = json.loads(site.update("--json", *options, check=False).stdout)
             assert answer["result"] == "refused" and "LDAP" in answer["text"]
     finally:
         site.edge.resume()
     assert site.mailboxd_launches() == 0 and not site.service(1)["until"]
+
+
+def test_an_update_is_refused_if_ldap_fails_during_its_download(site):
+    hook, downloading = "/etc/apt/apt.conf.d/99slow-download", "/run/downloading"
+    site.until("LDAP answers", lambda: not lacks_ldap(site), 120, 0.5)
+    site.publish_patch()
+    site.put(1, hook, f'APT::Update::Post-Invoke {{ "touch {downloading}; '
+                      f'while [ -e {hook} ]; do sleep 0.2; done"; }};\n')
+    with ThreadPoolExecutor() as pool:
+        update = pool.submit(site.zcsmgr, 1, "zimbra-update", "--yes", "--json", check=False, timeout=240)
+        try:
+            site.until("the download has begun",
+                       lambda: site.exec(1, "test", "-e", downloading, check=False).returncode == 0, 120, 0.5)
+            site.edge.hang()
+            site.until("the outage is noticed", lambda: lacks_ldap(site), 120, 0.5)
+            site.exec(1, "rm", hook)
+            answer = json.loads(update.result().stdout)
+        finally:
+            site.exec(1, "rm", "-f", hook)
+            site.edge.resume()
+    assert (answer["result"], answer["code"]) == ("refused", "WHY_LDAP")
+    assert not site.service(1)["until"]

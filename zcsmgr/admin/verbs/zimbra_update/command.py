@@ -186,6 +186,7 @@ class Update:
         record = contents.Record(host)
         record.expect(database.files(host))
         copy = self._keep_copy(record, offered)
+        service.require_ldap()
         if not service.is_out_of_control:
             if cluster.service(host, service.name)["epoch"] != service.state["epoch"]:
                 raise Refusal(f"{service.name} has moved meanwhile. Repeat the command")

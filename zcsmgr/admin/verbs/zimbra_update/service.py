@@ -28,8 +28,9 @@ class Service:
             raise Refusal(f"Zimbra's packages install into {HOME}, but {self.name} uses another directory")
 
     def require_ldap(self) -> None:
-        """A Zimbra that a package's script or an undo has stopped would not start again."""
-        for reason in self.state["why"]:
+        """A Zimbra that a package's script or an undo has stopped would not start again. This asks
+        for the current state, because a question or a download can take minutes."""
+        for reason in cluster.service(self._host, self.name)["why"]:
             if reason["code"] == "WHY_LDAP" and reason["about"] == self.node:
                 raise Refusal(reason["text"], reason["code"])
 

@@ -131,6 +131,7 @@ def _undo(options: argparse.Namespace, console: Console, host: Host, service: Se
     plan = _confirmed_plan(options, console, host, copy)
     if cluster.service(host, service.name)["holder"] != service.node:
         raise Refusal(f"{service.name} has moved meanwhile. Repeat the command")
+    service.require_ldap()
     service.take_out_of_control()
     copy.save(plan=plan)
     service.stop()
