@@ -3,6 +3,7 @@
 import os
 import pathlib
 import subprocess
+from types import SimpleNamespace
 
 import pytest
 
@@ -12,6 +13,7 @@ from support.cli.mail_server import ADDRESS, MailServer
 from lifecycle import directory, questions
 from lifecycle.hosts import Failed, Host, eventually, require
 from lifecycle.load import Load
+from lifecycle.run import Run
 from mailtest.account import Account
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
@@ -107,6 +109,14 @@ def test_differences_name_entries_and_attributes():
 def test_an_unexpected_question_is_noticed_and_gets_no_answer(text):
     question = questions.pending(f"\r\n{text}")
     assert question and questions.answer(question, []) is None
+
+
+@pytest.mark.parametrize("verb", ["why", "status", "check"])
+def test_a_query_without_a_daemon_fails_so_that_it_can_be_repeated(verb):
+    host = SimpleNamespace(name="astapor",
+                           ask=lambda _: '{"result": "failed", "code": "NO_DAEMON", "text": "not listening"}')
+    with pytest.raises(Failed, match="astapor: .* not listening"):
+        Run.zcsmgr(None, verb, host)
 
 
 def test_a_continued_run_notices_a_lost_or_damaged_mail(network, tls, tmp_path):

@@ -83,11 +83,14 @@ class Run:
 
     def zcsmgr(self, verb: str, host: Optional[Host] = None) -> Any:
         """The exit code of a query describes the cluster, and not the query."""
-        output = (host or self.first).ask(f"zcsmgr {verb} --json || true")
+        host = host or self.first
         try:
-            return json.loads(output)
+            answer = json.loads(host.ask(f"zcsmgr {verb} --json || true"))
         except ValueError:
             raise Failed(f"`zcsmgr {verb}` gave no answer") from None
+        if isinstance(answer, dict) and answer.get("result") == "failed":  # such as a daemon that is starting
+            raise Failed(f"{host.name}: `zcsmgr {verb}` failed: {answer['text']}")
+        return answer
 
     def service(self) -> Json:
         status = self.zcsmgr("status")
