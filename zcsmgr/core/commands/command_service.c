@@ -314,7 +314,8 @@ void move_advance(struct core *core, struct command *waiting)
 	int target = model_node(core, waiting->command.nodeid);
 	bool ended = intent_target(core, service) != target;
 	bool at_work = availability_is_coming(core, service) && target != CORE_NONE &&
-		       (holder == target || election_eligible(core, service, target));
+		       (holder == target ? !service->reported.by[target].barred
+					 : election_eligible(core, service, target));
 
 	if (availability_is_active(core, service, target) &&
 	    command_is_answered_by(core, waiting, target))
