@@ -103,21 +103,28 @@ bool drbd_near_connect(struct driver_context *context, const struct drbd_events 
 	return true;
 }
 
+enum storage_link drbd_near_query_link(const struct driver_context *context, const char *resource,
+				       uint32_t timeout_ms)
+{
+	struct drbd_events events;
+	struct drbd_result result;
+	struct storage storage;
+
+	if (drbd_tool_look(resource, timeout_ms, &events, &result) != 0)
+		return STORAGE_LINK_UNKNOWN;
+	drbd_near_expect(context, &events);
+	drbd_events_storage(&events, &storage);
+	return storage.link;
+}
+
 /* DRBD goes StandAlone by itself when a handshake fails, as in a split brain. That can happen at
    any time after the caller's query, and DRBD 8.4 then refuses the disconnect. Returns whether that
    is the case, and if so, drops the refusal from context->text. */
 static bool has_disconnected_itself(struct driver_context *context, const char *resource)
 {
 	uint32_t timeout_ms = MIN(drbd_left_ms(context), DRBD_QUERY_MS);
-	struct drbd_events events;
-	struct drbd_result result;
-	struct storage storage;
 
-	if (drbd_tool_look(resource, timeout_ms, &events, &result) != 0)
-		return false;
-	drbd_near_expect(context, &events);
-	drbd_events_storage(&events, &storage);
-	if (storage.link != STORAGE_STANDALONE)
+	if (drbd_near_query_link(context, resource, timeout_ms) != STORAGE_STANDALONE)
 		return false;
 	context->text[0] = '\0';
 	return true;

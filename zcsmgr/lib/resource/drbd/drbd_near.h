@@ -19,6 +19,10 @@ void drbd_near_remember(struct drbd_events *events);
 /* False, with context->text, if the near peer is one of several and cannot be identified. */
 bool drbd_near_is_identified(struct driver_context *context, const struct drbd_events *events);
 
+/* Asks the kernel for the state of the connection to the near peer. */
+enum storage_link drbd_near_query_link(const struct driver_context *context, const char *resource,
+				       uint32_t timeout_ms);
+
 /* These act on the connection to the near peer alone. If that fails, context->text says why. */
 bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
 		       bool discard_my_data);

@@ -351,14 +351,8 @@ static bool is_connecting_or_connected(const struct drbd_events *events)
    kernel is asked again, because an event may be older than the hold. */
 static void end_hold(struct watch *watch, const char *resource)
 {
-	struct drbd_events current;
-	struct drbd_result result;
-
-	if (!drbd_is_marked(resource, DRBD_HELD) ||
-	    drbd_tool_look(resource, GENERATIONS_MS, &current, &result) != 0)
-		return;
-	drbd_near_expect(watch->context, &current);
-	if (is_connecting_or_connected(&current))
+	if (drbd_is_marked(resource, DRBD_HELD) &&
+	    drbd_near_query_link(watch->context, resource, GENERATIONS_MS) > STORAGE_STANDALONE)
 		drbd_unmark(resource, DRBD_HELD);
 }
 
