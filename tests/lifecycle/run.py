@@ -94,7 +94,7 @@ class Run:
 
     def service(self) -> Json:
         status = self.zcsmgr("status")
-        require(status.get("services"), f"{self.first.name} has no status: {status.get('text')}")
+        require(status.get("services"), f"{self.first.name} lists no service")
         return cast(Json, status["services"][0])
 
     def await_ready(self) -> str:
