@@ -4,6 +4,7 @@
 import json
 from concurrent.futures import ThreadPoolExecutor
 
+import pexpect
 import pytest
 
 from support.zimbra import zimbra_clients as clients
@@ -118,4 +119,22 @@ def test_an_update_is_refused_if_ldap_fails_during_its_download(site):
             site.exec(1, "rm", "-f", hook)
             site.edge.resume()
     assert (answer["result"], answer["code"]) == ("refused", "WHY_LDAP")
+    assert not site.service(1)["until"]
+
+
+def test_an_undo_is_refused_if_ldap_fails_during_its_question(site):
+    site.until("LDAP answers", lambda: not lacks_ldap(site), 120, 0.5)
+    site.publish_patch()
+    site.update()
+    program, *arguments = site.command(1, ["zcsmgr", "zimbra-update", "--undo"])
+    with pexpect.spawn(program, arguments, timeout=120, encoding="utf-8") as undo:
+        undo.expect_exact("[y/N]")
+        site.edge.hang()
+        try:
+            site.until("the outage is noticed", lambda: lacks_ldap(site), 120, 0.5)
+            undo.sendline("yes")
+            output = undo.read()
+        finally:
+            site.edge.resume()
+        assert undo.wait() == 1 and "LDAP" in output, output
     assert not site.service(1)["until"]
