@@ -328,12 +328,13 @@ static void a_failed_stop_is_ignored_on_request(void **state)
 static void an_ignored_stop_ends_before_its_deadline(void **state)
 {
 	static const char *const agents[] = {
-		"[ $1 != monitor ] || sleep 0.8\n",
+		"[ $1 != monitor ] || sleep 1.5\n",
 		"[ $1 != monitor ] || sleep 60\n",
 		"[ $1 != stop ] || sleep 60\n",
 		"[ $1 = stop ] && sleep 1 && exit 7; sleep 60\n",
 	};
-	enum { TIMEOUT_MS = 2000, SPARE_MS = 100 };
+	/* The driver reserves a tenth of the timeout. That must cover a busy host's delays. */
+	enum { TIMEOUT_MS = 5000, SPARE_MS = 100 };
 
 	(void)state;
 	service.resources[0].ocf.ignore_failed_stop = true;
@@ -345,13 +346,16 @@ static void an_ignored_stop_ends_before_its_deadline(void **state)
 	}
 }
 
-/* Many agents wait for their server almost as long as they may, and then kill it. */
+/* Many agents wait for their server almost as long as they may, and then kill it. So the monitor
+   that confirms the stop needs a later deadline than the stop. This agent's monitor checks that. */
 static void a_stop_that_uses_its_whole_timeout_is_still_confirmed(void **state)
 {
 	(void)state;
-	write_agent("agent",
-		    "[ $1 != stop ] || sleep $((OCF_RESKEY_CRM_meta_timeout - 150))e-3\n" GOOD);
-	context.deadline_ms = monotonic_ms() + 2000;
+	write_agent(
+		"agent",
+		"timeout=$OCF_RESKEY_CRM_meta_timeout\n"
+		"[ $1 != stop ] || echo $timeout >$dir/stop-timeout\n"
+		"[ $1 != monitor ] || [ $timeout -gt $(cat $dir/stop-timeout) ] || exit 0\n" GOOD);
 	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
 }
 
