@@ -346,9 +346,18 @@ static void an_ignored_stop_ends_before_its_deadline(void **state)
 	}
 }
 
-/* Many agents wait for their server almost as long as they may, and then kill it. So the monitor
-   that confirms the stop needs a later deadline than the stop. This agent's monitor checks that. */
+/* Many agents wait for their server almost as long as they may, and then kill it. */
 static void a_stop_that_uses_its_whole_timeout_is_still_confirmed(void **state)
+{
+	(void)state;
+	write_agent("agent",
+		    "[ $1 != stop ] || sleep $((OCF_RESKEY_CRM_meta_timeout - 600))e-3\n" GOOD);
+	context.deadline_ms = monotonic_ms() + 8000;
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+}
+
+/* This agent's monitor confirms the stop only if it has more time than the stop had. */
+static void the_confirmation_of_a_stop_has_a_later_deadline(void **state)
 {
 	(void)state;
 	write_agent(
@@ -624,6 +633,7 @@ int main(void)
 		TEST(a_failed_stop_is_ignored_on_request),
 		TEST(an_ignored_stop_ends_before_its_deadline),
 		TEST(a_stop_that_uses_its_whole_timeout_is_still_confirmed),
+		TEST(the_confirmation_of_a_stop_has_a_later_deadline),
 		TEST(an_agent_that_says_yes_to_everything_has_stopped_nothing),
 		TEST(a_stop_lasts_until_the_resource_is_down),
 		TEST(a_failed_resource_is_not_a_stopped_one),
