@@ -52,7 +52,10 @@ def move(lab, target, *options):
 def unwritten_export(lab, node):
     """The export is still in memory, and the link to the standby is slow."""
     port = f"disk{3 - node}"
-    lab.exec(node, "sysctl", "vm.dirty_background_ratio=20", "vm.dirty_expire_centisecs=60000")
+    # The periodic write-back would start on the export long before it expires, because an idle disk gets
+    # only a small share of the background threshold.
+    lab.exec(node, "sysctl", "vm.dirty_ratio=40", "vm.dirty_background_ratio=20",
+             "vm.dirty_expire_centisecs=60000", "vm.dirty_writeback_centisecs=60000")
     lab.exec(node, "dd", "if=/dev/zero", f"of={EXPORT}", "bs=1M", f"count={EXPORT_MB}")
     obstacles.on_switch(lab)("tc", "qdisc", "add", "dev", port, "root", "tbf", "rate", LINK, "burst", "16k",
                              "latency", "100ms")
