@@ -53,6 +53,9 @@ struct storage {
 	bool held;	/* DRBD is StandAlone until the core lets it connect */
 	/* Writes wait for the peer, though DRBD is connected. Not sent to other nodes. */
 	bool peer_slow;
+	/* A setting is in force that voids the core's proofs, such as protocol A or another
+	 * fence-peer handler. The driver's drbd_settings.c has the list. */
+	bool unsafe;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */
 	uint64_t current;
@@ -68,7 +71,7 @@ static inline bool storage_equal(const struct storage *a, const struct storage *
 	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
 	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
 	       a->stays_frozen == b->stays_frozen && a->listening == b->listening &&
-	       a->held == b->held && a->peer_slow == b->peer_slow &&
+	       a->held == b->held && a->peer_slow == b->peer_slow && a->unsafe == b->unsafe &&
 	       a->generations_known == b->generations_known && a->current == b->current &&
 	       a->bitmap == b->bitmap && a->history[0] == b->history[0] &&
 	       a->history[1] == b->history[1];

@@ -96,6 +96,7 @@ struct sim {
 	bool ring_cut[SIM_NODES][SIM_NODES];		      /* [from][to] */
 	bool repl_cut[SIM_NODES][SIM_NODES];
 	bool repl_slow;
+	struct drbd_settings drbd_settings;
 	bool qdevice_cut[SIM_NODES];
 	bool lan_split;
 	uint64_t lan_joined_ms; /* when the last split ended; 0: none has */
@@ -213,6 +214,7 @@ bool verify_may_choose(struct sim *sim, int service);
 void writer_count_downtime(struct sim *sim, uint64_t until_ms);
 void writer_write(struct sim *sim, int service);
 /* I/O resumes on the node: S3 is judged, and the write that hangs there goes on. */
+void writer_send(struct sim *sim, int service, int node);
 void writer_unfrozen(struct sim *sim, int service, int node);
 void writer_lost(struct sim *sim, int service, int node); /* the write that hangs there is lost */
 unsigned writer_lacks(const struct sim *sim, int service, const struct side *side);

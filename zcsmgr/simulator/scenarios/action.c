@@ -54,6 +54,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_REPLACE_NODE] = action_replace_node,
 	[SIM_SLOW_RESYNC] = action_slow_resync,
 	[SIM_DRBD_HANG] = action_hang_drbd,
+	[SIM_DONT_CARE... SIM_DISCARDS] = action_set_drbd,
 	[SIM_FAIL] = action_fail,
 	[SIM_BREAK] = action_break_resource,
 	[SIM_SICK] = action_make_sick,

@@ -29,6 +29,6 @@ action_fn action_cut, action_heal, action_cut_disks, action_slow_disks, action_u
 action_fn action_fail_disk, action_replace_disk, action_fail, action_break_resource,
 	action_make_sick, action_unstick, action_foreign, action_arp_cache, action_obstacle,
 	action_by_hand, action_install, action_leftover, action_discard, action_needed, action_ldap,
-	action_hang_drbd, action_slow_resync, action_replace_node;
+	action_hang_drbd, action_slow_resync, action_replace_node, action_set_drbd;
 
 #endif

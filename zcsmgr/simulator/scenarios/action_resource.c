@@ -190,6 +190,25 @@ bool action_install(struct sim *sim, const struct sim_action *action)
 	return resource_install(sim, action->node, action->service, last);
 }
 
+bool action_set_drbd(struct sim *sim, const struct sim_action *action)
+{
+	struct drbd_settings *settings = &sim->drbd_settings;
+
+	if (action->verb == SIM_DONT_CARE)
+		settings->dont_care[action->node] = action->flag;
+	else if (action->verb == SIM_NO_HANDLER)
+		settings->no_handler[action->node] = action->flag;
+	else if (action->verb == SIM_PROTOCOL_A)
+		settings->protocol_a = action->flag;
+	else if (action->verb == SIM_TWO_PRIMARIES)
+		settings->two_primaries = action->flag;
+	else
+		settings->discards = action->flag;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		volume_changed(sim, i);
+	return true;
+}
+
 bool action_leftover(struct sim *sim, const struct sim_action *action)
 {
 	return resource_leave(sim, action->node, action->service, action->resource);

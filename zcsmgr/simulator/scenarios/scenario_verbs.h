@@ -72,6 +72,12 @@ SIM_VERB(REPLACE_NODE, "replace-node", "n",
 	 "the node, which is off, is replaced by a machine with empty disks and no state file")
 SIM_VERB(SLOW_RESYNC, "slow-resync", "b", "no resync ends while this is on")
 SIM_VERB(DRBD_HANG, "drbd-hang", "n", "DRBD hangs on that standby until a reboot or `mend`")
+SIM_VERB(DONT_CARE, "dont-care", "n b", "DRBD on that node has `fencing dont-care`")
+SIM_VERB(NO_HANDLER, "no-handler", "n b", "DRBD on that node has no fence-peer handler")
+SIM_VERB(PROTOCOL_A, "protocol-a", "b", "DRBD acknowledges a write before the peer has it")
+SIM_VERB(TWO_PRIMARIES, "two-primaries", "b", "DRBD allows two Primaries")
+SIM_VERB(DISCARDS, "discards", "b",
+	 "DRBD discards the Secondary's changes after a split brain, until a daemon connects it")
 SIM_VERB(FAIL, "fail", "n s r o e [N]", "the next N such operations end that way")
 SIM_VERB(BREAK, "break", "n s r", "the resource vanishes, and its monitor notices")
 SIM_VERB(STOP_BY_HAND, "stop-by-hand", "n s r", "somebody stops the resource in order")

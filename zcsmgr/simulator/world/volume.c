@@ -30,9 +30,26 @@ static struct side *other_side(struct sim *sim, int node, int service)
 	return &sim->volumes[service].sides[volume_side(sim, node, service) == 0 ? 1 : 0];
 }
 
-static bool volume_has_fencing(const struct sim *sim)
+static int node_of(const struct sim *sim, const struct side *side)
 {
-	return sim->cluster.drbd_fencing == SIM_DRBD_STONITH;
+	array_each(volume, sim->volumes, sim->config->service_count)
+		for (int i = 0; i < 2; i++)
+			if (side == &volume->sides[i])
+				return volume->nodes[i];
+	return CORE_NONE;
+}
+
+bool volume_has_fencing(const struct sim *sim, int node)
+{
+	return sim->cluster.drbd_fencing == SIM_DRBD_STONITH && !sim->drbd_settings.dont_care[node];
+}
+
+bool volume_is_unsafe(const struct sim *sim, int node)
+{
+	const struct drbd_settings *settings = &sim->drbd_settings;
+
+	return !volume_has_fencing(sim, node) || settings->no_handler[node] ||
+	       settings->protocol_a || settings->two_primaries || settings->discards;
 }
 
 /* ---- up and down ----------------------------------------------------------------------------- */
@@ -52,7 +69,7 @@ void volume_attach(struct sim *sim, struct side *side)
 		side->disk = STORAGE_INCONSISTENT;
 	else if (side->outdated)
 		side->disk = STORAGE_OUTDATED;
-	else if (!volume_has_fencing(sim) || side->peer_outdated)
+	else if (!volume_has_fencing(sim, node_of(sim, side)) || side->peer_outdated)
 		side->disk = STORAGE_UPTODATE;
 	else
 		side->disk = STORAGE_CONSISTENT;
@@ -92,7 +109,7 @@ void volume_power_lost(struct sim *sim, int node)
 		}
 		side->suspended = 0;
 		side->configured = side->split = side->rotate = side->tied = false;
-		side->gives_way = side->held = false;
+		side->gives_way = side->held = side->has_unsent = false;
 		side->role = STORAGE_SECONDARY;
 		side->link = STORAGE_LINK_UNKNOWN;
 		side->disk = STORAGE_DISK_UNKNOWN;
@@ -184,7 +201,7 @@ void volume_lost(struct sim *sim, int service, int index)
 	side->peer_disk = STORAGE_DISK_UNKNOWN;
 	volume->syncing = false;
 	look_for_others(sim, node, service, side);
-	if (side->role == STORAGE_PRIMARY && volume_has_fencing(sim)) {
+	if (side->role == STORAGE_PRIMARY && volume_has_fencing(sim, node)) {
 		side->suspended |= FOR_PEER;
 		story(sim, node, "DRBD loses its peer and suspends I/O");
 		volume_call_handler(sim, node, service, side, false);
@@ -202,8 +219,8 @@ enum outcome volume_force(struct sim *sim, int node, int service, uint64_t gener
 {
 	struct side *side = side_of(sim, node, service);
 
-	if (!side->configured || side->disk != STORAGE_OUTDATED ||
-	    side->link == STORAGE_CONNECTED || side->current != generation)
+	if (!side->configured || side->disk < STORAGE_OUTDATED || side->link == STORAGE_CONNECTED ||
+	    side->current != generation)
 		return OUTCOME_FAILED;
 	volume_become_primary(sim, node, service, side);
 	return OUTCOME_OK;
@@ -225,14 +242,15 @@ enum outcome volume_promote(struct sim *sim, int node, int service, bool *waits)
 		volume_lost(sim, service, volume_side(sim, node, service));
 	settle(sim, service, side); /* a promotion waits for the other peers' answers */
 	if (side->link == STORAGE_CONNECTED) {
-		if (other->role == STORAGE_PRIMARY || side->disk != STORAGE_UPTODATE)
+		if ((other->role == STORAGE_PRIMARY && !sim->drbd_settings.two_primaries) ||
+		    side->disk != STORAGE_UPTODATE)
 			return OUTCOME_TIMEOUT; /* the driver tries again */
 		volume_become_primary(sim, node, service, side);
 		return OUTCOME_OK;
 	}
 	if (side->disk < STORAGE_CONSISTENT)
 		return OUTCOME_FAILED;
-	if (volume_has_fencing(sim) && side->peer_disk == STORAGE_DISK_UNKNOWN) {
+	if (volume_has_fencing(sim, node) && side->peer_disk == STORAGE_DISK_UNKNOWN) {
 		*waits = true;
 		if (side->handler == 0)
 			volume_call_handler(sim, node, service, side, true);
@@ -250,6 +268,10 @@ enum outcome volume_demote(struct sim *sim, int node, int service)
 
 	if (side->suspended)
 		return OUTCOME_TIMEOUT;
+	writer_send(sim, service, node);
+	if (side->has_unsent)
+		volume_new_generation(sim, side);
+	side->has_unsent = false;
 	side->role = STORAGE_SECONDARY;
 	sim->changed = true;
 	volume_changed(sim, service);
@@ -285,10 +307,21 @@ enum outcome volume_resume(struct sim *sim, int node, int service)
 	return OUTCOME_OK;
 }
 
+/* The driver connects with safe split-brain policies, whatever the resource file says. */
+static void override_policies(struct sim *sim)
+{
+	if (!sim->drbd_settings.discards)
+		return;
+	sim->drbd_settings.discards = false;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		volume_changed(sim, i);
+}
+
 /* Connects; the driver repeats this until the replicas are connected. */
 static enum outcome await_peer(struct sim *sim, int service, struct side *side)
 {
 	if (side->link == STORAGE_STANDALONE || side->held) {
+		override_policies(sim);
 		side->link = STORAGE_CONNECTING;
 		side->held = false;
 		volume_changed(sim, service);
@@ -324,6 +357,8 @@ enum outcome volume_hold(struct sim *sim, int node, int service, bool held)
 
 	if (!side || !side->configured)
 		return OUTCOME_FAILED;
+	if (side->held && !held)
+		override_policies(sim);
 	side->held = held && side->link == STORAGE_CONNECTING;
 	volume_changed(sim, service);
 	/* A peer that has yet to notice the disconnection does so at its own time. */

@@ -15,6 +15,16 @@ enum {
 	FOR_TIE = 2
 }; /* why I/O is suspended: the peer, or the tie-breaker, was lost */
 
+/* The unsafe settings that are in force, for all disks. DRBD keeps the net options equal on both
+   nodes. */
+struct drbd_settings {
+	bool dont_care[SIM_NODES];  /* fencing dont-care: no handler, I/O is never suspended */
+	bool no_handler[SIM_NODES]; /* drbdadm has no fence-peer handler to call */
+	bool protocol_a;	    /* a write is acknowledged before the peer has it */
+	bool two_primaries;
+	bool discards; /* after-sb-1pri discard-secondary */
+};
+
 /* One side of a replicated disk. What follows "on disk" survives a power cut. */
 struct side {
 	bool configured; /* the resource is up in the kernel */
@@ -38,6 +48,7 @@ struct side {
 		ordered;  /* the replicas shown to the operator; lost 0: no request */
 	bool rotate;	  /* the next write begins a new data generation */
 	uint64_t exposed; /* the generation that a resync brings */
+	bool has_unsent;  /* protocol A: it has acknowledged writes that the peer lacks */
 	/* on disk: */
 	bool failed; /* the backing disk is broken */
 	bool fresh;  /* the backing disk was replaced by an empty one */
@@ -63,7 +74,10 @@ struct volume {
  * -------------------------------------- */
 
 int volume_side(const struct sim *sim, int node,
-		int service);		   /* 0 or 1; CORE_NONE: that node has no replica */
+		int service); /* 0 or 1; CORE_NONE: that node has no replica */
+/* Whether DRBD on that node suspends I/O and calls the fence-peer handler when it loses a peer. */
+bool volume_has_fencing(const struct sim *sim, int node);
+bool volume_is_unsafe(const struct sim *sim, int node);
 void volume_up(struct sim *sim, int node); /* drbdadm up all */
 void volume_power_lost(struct sim *sim, int node);
 enum outcome volume_force(struct sim *sim, int node, int service, uint64_t generation);

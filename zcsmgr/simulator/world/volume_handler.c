@@ -6,14 +6,14 @@ uint64_t volume_ask(struct sim *sim, int node, int service, int peer)
 {
 	struct notice notice = {.event.type = CORE_FENCE_PEER};
 	uint64_t id = ++sim->next_id;
-	struct event *event =
-		queue_add(sim, daemon_runs(sim, node) ? HANDLER_MS : 100, EVENT_HANDLER, node);
+	bool is_heard = daemon_runs(sim, node) && !sim->drbd_settings.no_handler[node];
+	struct event *event = queue_add(sim, is_heard ? HANDLER_MS : 100, EVENT_HANDLER, node);
 
 	event->number = id;
 	notice.event.fence_peer.id = id;
 	notice.event.fence_peer.service = service;
 	notice.event.fence_peer.peer = peer;
-	if (daemon_runs(sim, node))
+	if (is_heard)
 		daemon_notify_later(sim, node, 5, &notice);
 	return id;
 }

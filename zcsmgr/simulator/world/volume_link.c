@@ -210,7 +210,7 @@ static void connect_sides(struct sim *sim, int service)
 		volume->sides[i].link = STORAGE_CONNECTED;
 		volume->sides[i].peer_disk = volume->sides[1 - i].disk;
 		volume->sides[i].rotate = volume->sides[i].split = false;
-		volume->sides[i].gives_way = false;
+		volume->sides[i].gives_way = volume->sides[i].has_unsent = false;
 	}
 }
 
@@ -346,6 +346,10 @@ static void shake_hands(struct sim *sim, int service)
 		if (!both_primary && !a->discard && !b->discard)
 			verify_discarded(sim, service, a->gives_way ? 0 : 1);
 		newer = gives_way(a) ? SECOND_IS_NEWER : FIRST_IS_NEWER;
+	}
+	if (newer == SPLIT && sim->drbd_settings.discards && a->role != b->role) {
+		verify_discarded(sim, service, a->role == STORAGE_PRIMARY ? 1 : 0);
+		newer = a->role == STORAGE_PRIMARY ? FIRST_IS_NEWER : SECOND_IS_NEWER;
 	}
 	if (newer == FIRST_IS_NEWER)
 		source = 0;

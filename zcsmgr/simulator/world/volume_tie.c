@@ -39,7 +39,7 @@ static void lose(struct sim *sim, int service, int index)
 	int node = volume->nodes[index];
 
 	side->tied = false;
-	if (side->role != STORAGE_PRIMARY || sim->cluster.drbd_fencing != SIM_DRBD_STONITH)
+	if (side->role != STORAGE_PRIMARY || !volume_has_fencing(sim, node))
 		return;
 	side->suspended |= FOR_TIE;
 	story(sim, node, "DRBD loses its tie-breaker and suspends I/O");

@@ -82,6 +82,21 @@ static void hang(struct writer *writer, unsigned number, int node)
 	writer->hanging[node] = number + 1;
 }
 
+/* With protocol A, writes reach the peer only at the next write, or at the demotion. */
+void writer_send(struct sim *sim, int service, int node)
+{
+	struct volume *volume = &sim->volumes[service];
+	int index = volume_side(sim, node, service);
+	struct side *side = &volume->sides[index], *other = &volume->sides[1 - index];
+
+	if (!side->has_unsent || side->link != STORAGE_CONNECTED ||
+	    other->link != STORAGE_CONNECTED || !link_works(sim, service))
+		return;
+	for (unsigned i = 0; i < SIM_WRITES / 64 && other->disk > STORAGE_DISKLESS; i++)
+		other->data[i] |= side->data[i] & side->dirty[i];
+	side->has_unsent = false;
+}
+
 /* Writes to the node's disk. True: the service may acknowledge the write. */
 static bool write_at(struct sim *sim, int service, int node, unsigned number)
 {
@@ -93,6 +108,12 @@ static bool write_at(struct sim *sim, int service, int node, unsigned number)
 	if (side->suspended) {
 		hang(&sim->writers[service], number, node);
 		return false;
+	}
+	writer_send(sim, service, node);
+	if (connected && sim->drbd_settings.protocol_a && side->disk == STORAGE_UPTODATE) {
+		store(side, number, false);
+		side->has_unsent = true;
+		return true;
 	}
 	if (connected && (!link_works(sim, service) || other->link != STORAGE_CONNECTED)) {
 		store(side, number, false);
