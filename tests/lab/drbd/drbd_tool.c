@@ -23,7 +23,8 @@ enum { WORDS = 8 };
 static int version; /* 8 or 9 */
 static struct standin_config configs[STANDIN_RESOURCES];
 static int config_count;
-static bool verbose; /* -v */
+static bool verbose;	   /* -v */
+static const char *policy; /* --after-sb-1pri=disconnect, which may come with another option */
 
 static const char *from_environment(const char *name, const char *otherwise)
 {
@@ -148,7 +149,8 @@ static int call(const char *program, const char *const *words, bool quiet)
 static int step(const char *program, const char *verb, const char *object, const char *option,
 		bool quiet)
 {
-	const char *words[] = {verb, object, option, NULL};
+	const char *words[] = {verb, object, policy ? policy : option, policy ? option : NULL,
+			       NULL};
 	int code = call(program, words, quiet);
 
 	if (code != 0 && !quiet)
@@ -519,6 +521,10 @@ static int drbdadm(int argc, char **argv)
 			continue;
 		if (strcmp(argv[i], "-v") == 0) {
 			verbose = true;
+			continue;
+		}
+		if (strcmp(argv[i], "--after-sb-1pri=disconnect") == 0) {
+			policy = argv[i];
 			continue;
 		}
 		if (argv[i][0] == '-' && option) {

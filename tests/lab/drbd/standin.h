@@ -134,7 +134,7 @@ struct request {
 	uint32_t size;
 	uint64_t started_ms;
 	bool local_done; /* a write: our own disk has it */
-	void *fuse;	 /* fuse_req_t */
+	void *fuse;	 /* fuse_req_t; NULL: protocol A has completed the write already */
 	char *data;	 /* of a suspended write */
 };
 
@@ -181,7 +181,8 @@ struct resource {
 	unsigned connect_count;
 	bool generation_due; /* a new current UUID, once it is no longer frozen */
 	bool discard_my_data;
-	bool peer_known; /* the peer's generations below are of this connection */
+	bool is_policy_reset; /* by --after-sb-1pri=disconnect, whatever the file says */
+	bool peer_known;      /* the peer's generations below are of this connection */
 	uint64_t peer_uuid[UUIDS];
 	uint64_t peer_bits;
 	unsigned peer_flags;

@@ -22,8 +22,9 @@ struct call {
 	int client;
 	const char *verb;
 	const char *object;	   /* as given: minor, resource, all; or NULL */
-	const char *peer, *volume; /* 9: of get-gi */
+	const char *peer, *volume; /* 9: of get-gi; the peer also of net-options */
 	bool now, statistics, clear_bitmap, discard_my_data, force;
+	bool resets_policy;	   /* --after-sb-1pri=disconnect */
 	bool show_defaults;	   /* has no effect: the stand-in has no defaults to show */
 	struct resource *resource; /* may be NULL */
 };
@@ -129,16 +130,22 @@ static struct resource *configure(const struct call *call, bool create)
 			resource = &kernel.resources[minor];
 		if (resource)
 			resource->config = configs[i];
+		if (resource && resource->is_policy_reset)
+			standin_config_reset_policy(&resource->config);
 		return resource;
 	}
 	client_print(call->client, 2, "%s\n", count < 0 ? error : "stand-in: resource unknown");
 	return NULL;
 }
 
+/* Also the first step of `drbdadm adjust`, which brings the file's policy back. */
 static int new_resource(const struct call *call)
 {
-	struct resource *resource = configure(call, true);
+	struct resource *resource;
 
+	if (call->resource)
+		call->resource->is_policy_reset = false;
+	resource = configure(call, true);
 	if (!resource)
 		return 20;
 	if (!resource->exists)
@@ -167,10 +174,25 @@ static int attach(const struct call *call)
 	return resource ? report(call, role_attach(resource)) : 20;
 }
 
+static int net_options(const struct call *call)
+{
+	if (!call->resource || kernel.version != 9 || !call->peer || !call->resets_policy ||
+	    atoi(call->peer) != call->resource->peer_node_id)
+		return report(call, ERR_INVALID_REQUEST);
+	call->resource->is_policy_reset = true;
+	return configure(call, false) ? 0 : 20;
+}
+
+/* 8.4 takes its net options with each connect. 9 keeps them, and its connect knows none. */
 static int connect_net(const struct call *call)
 {
-	struct resource *resource = configure(call, false);
+	struct resource *resource;
 
+	if (kernel.version == 9 && call->resets_policy)
+		return report(call, ERR_STANDIN);
+	if (kernel.version == 8 && call->resource)
+		call->resource->is_policy_reset = call->resets_policy;
+	resource = configure(call, false);
 	return resource ? report(call, role_connect(resource, call->discard_my_data)) : 20;
 }
 
@@ -230,6 +252,7 @@ static int down(const struct call *call)
 			     steps[i].failure);
 		return exit_code(outcome);
 	}
+	call->resource->is_policy_reset = false;
 	role_delete(call->resource);
 	return 0;
 }
@@ -360,15 +383,19 @@ static int show_config(const struct call *call)
 	if (!call->resource || !call->resource->exists)
 		return 10;
 	client_print(call->client, 1, "resource %s {\n", call->object);
-	show_options(call, nine ? STANDIN_RESOURCE : STANDIN_NET, "    ");
+	if (nine || call->resource->net)
+		show_options(call, nine ? STANDIN_RESOURCE : STANDIN_NET, "    ");
+	if (!nine && call->resource->net)
+		client_print(call->client, 1, "    _remote_host {\n    }\n");
 	client_print(call->client, 1, "    _this_host {\n");
 	if (nine)
 		client_print(call->client, 1, "        node-id\t\t\t%d;\n",
 			     call->resource->node_id);
 	client_print(call->client, 1, "        volume 0 {\n");
-	if (call->resource->image >= 0)
+	if (call->resource->image >= 0) {
 		client_print(call->client, 1, "            meta-disk\t\t\tinternal;\n");
-	show_options(call, STANDIN_DISK, "            ");
+		show_options(call, STANDIN_DISK, "            ");
+	}
 	client_print(call->client, 1, "        }\n    }\n");
 	if (nine) {
 		client_print(call->client, 1, "    connection {\n        _peer_node_id %d;\n",
@@ -574,6 +601,7 @@ static int run(const struct call *call)
 		{"new-path", require_resource},
 		{"peer-device-options", require_resource},
 		{"attach", attach},
+		{"net-options", net_options},
 		{"connect", connect_net},
 		{"disconnect", disconnect_net},
 		{"down", down},
@@ -648,7 +676,8 @@ static int receive(int client, char *buffer, const char **arguments)
 static bool takes_peer(const struct call *call)
 {
 	return kernel.version == 9 &&
-	       (strcmp(call->verb, "get-gi") == 0 || strcmp(call->verb, "show-gi") == 0);
+	       (strcmp(call->verb, "get-gi") == 0 || strcmp(call->verb, "show-gi") == 0 ||
+		strcmp(call->verb, "net-options") == 0);
 }
 
 /* arguments[0] is drbdsetup or drbdmeta, arguments[1] the verb. */
@@ -662,6 +691,7 @@ static bool parse(struct call *call, int count, const char **arguments)
 		{"--statistics", offsetof(struct call, statistics)},
 		{"--clear-bitmap", offsetof(struct call, clear_bitmap)},
 		{"--discard-my-data", offsetof(struct call, discard_my_data)},
+		{"--after-sb-1pri=disconnect", offsetof(struct call, resets_policy)},
 		{"--force", offsetof(struct call, force)},
 		{"--show-defaults", offsetof(struct call, show_defaults)},
 	};

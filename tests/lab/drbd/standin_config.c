@@ -37,11 +37,15 @@ static const struct number_option net_numbers[] = {
 	{"connect-int", offsetof(struct standin_config, connect_int), 1, 120},
 };
 
-/* Options of which the stand-in models one value only. */
+/* The options that take a word, with each word that the stand-in models. */
 static const char *const net_words[][2] = {
 	{"protocol", "C"},
+	{"protocol", "A"},
+	{"allow-two-primaries", "no"},
+	{"allow-two-primaries", "yes"},
 	{"after-sb-0pri", "disconnect"},
 	{"after-sb-1pri", "disconnect"},
+	{"after-sb-1pri", "discard-secondary"},
 	{"after-sb-2pri", "disconnect"},
 	{"rr-conflict", "disconnect"},
 	{"verify-alg", "sha256"},
@@ -180,19 +184,17 @@ static int rate(struct reader *reader, unsigned *kib)
 static int one_of(struct reader *reader, const char *name, const char *const (*words)[2],
 		  size_t count)
 {
-	char value[STANDIN_NAME];
+	char value[STANDIN_NAME] = "";
 
 	for (size_t i = 0; i < count; i++) {
 		if (strcmp(name, words[i][0]) != 0)
 			continue;
-		if (word(reader, value, sizeof(value)))
+		if (!*value && word(reader, value, sizeof(value)))
 			return -1;
-		if (strcmp(value, words[i][1]) != 0)
-			return refuse(reader, "does not know '%s %s', only '%s'", name, value,
-				      words[i][1]);
-		return 1;
+		if (strcmp(value, words[i][1]) == 0)
+			return 1;
 	}
-	return 0;
+	return *value ? refuse(reader, "does not know '%s %s'", name, value) : 0;
 }
 
 /* Options that only tune the real DRBD's speed. */
@@ -317,6 +319,14 @@ const char *standin_section_name(enum standin_section section)
 	return sections[section].name;
 }
 
+int standin_config_has(const struct standin_config *config, const char *name, const char *value)
+{
+	for (unsigned i = 0; i < config->option_count; i++)
+		if (strcmp(config->options[i].name, name) == 0)
+			return strcmp(config->options[i].value, value) == 0;
+	return 0;
+}
+
 /* A resource's own option takes the place of the common one. */
 static void forget_option(struct standin_config *config, enum standin_section section,
 			  const char *name)
@@ -331,6 +341,11 @@ static void forget_option(struct standin_config *config, enum standin_section se
 			(config->option_count - i) * sizeof(*options));
 		return;
 	}
+}
+
+void standin_config_reset_policy(struct standin_config *config)
+{
+	forget_option(config, STANDIN_NET, "after-sb-1pri");
 }
 
 /* Its value is the word that was read last. */

@@ -67,6 +67,10 @@ struct standin_config {
 
 const char *standin_fencing_name(enum fencing fencing);
 const char *standin_section_name(enum standin_section section);
+/* Whether the option is set to that value. */
+int standin_config_has(const struct standin_config *config, const char *name, const char *value);
+/* As --after-sb-1pri=disconnect. */
+void standin_config_reset_policy(struct standin_config *config);
 
 /* 8 or 9: of the module that the node has loaded, by /sys/module/drbd/version; 8 if nothing tells.
  */

@@ -136,7 +136,8 @@ static const struct fuse_lowlevel_ops operations = {
 
 void disk_reply_write(void *fuse, size_t size)
 {
-	fuse_reply_write(fuse, size);
+	if (fuse)
+		fuse_reply_write(fuse, size);
 }
 
 void disk_reply_data(void *fuse, const void *data, size_t size)
@@ -146,7 +147,8 @@ void disk_reply_data(void *fuse, const void *data, size_t size)
 
 void disk_reply_error(void *fuse, int error)
 {
-	fuse_reply_err(fuse, error);
+	if (fuse)
+		fuse_reply_err(fuse, error);
 }
 
 int disk_mount(void)

@@ -87,11 +87,26 @@ static int run_handler(const struct standin_config *config)
 	return status;
 }
 
+/* The kernel calls drbdadm, which finds the handler in the file as it is now. */
+static void read_handler(struct standin_config *config)
+{
+	struct standin_config files[STANDIN_RESOURCES];
+	char error[STANDIN_PATH * 4];
+	int count = standin_config_read(kernel.resource_directory, kernel.node, files, error,
+					sizeof(error));
+
+	config->fence_peer[0] = '\0';
+	for (int i = 0; i < count; i++)
+		if (strcmp(files[i].name, config->name) == 0)
+			memcpy(config->fence_peer, files[i].fence_peer, sizeof(config->fence_peer));
+}
+
 static int ask_handler(struct resource *resource)
 {
 	struct standin_config config = resource->config;
 	int status;
 
+	read_handler(&config);
 	events_helper_call(resource, "fence-peer");
 	pthread_mutex_unlock(&kernel.lock);
 	status = run_handler(&config);

@@ -18,7 +18,7 @@ enum {
 	UNRELATED = -1000,
 };
 
-enum { FLAG_DISCARD = 1, FLAG_CRASHED = 2 };
+enum { FLAG_DISCARD = 1, FLAG_CRASHED = 2, FLAG_DISCARDS_SECONDARY = 64 };
 
 static uint64_t generation(const uint64_t *uuids, int index)
 {
@@ -141,6 +141,11 @@ static int solve_split_brain(struct resource *resource)
 	return SPLIT_BRAIN;
 }
 
+static bool discards_secondary(const struct resource *resource)
+{
+	return standin_config_has(&resource->config, "after-sb-1pri", "discard-secondary");
+}
+
 static int judge(struct resource *resource, enum role peer_role, enum disk peer_disk)
 {
 	enum disk my_disk = resource->state.disk;
@@ -163,8 +168,12 @@ static int judge(struct resource *resource, enum role peer_role, enum disk peer_
 	}
 	if (abs(result) == 100) {
 		events_helper(resource, "initial-split-brain");
-		/* after-sb-*pri are all "disconnect": no automatic way out. */
-		return solve_split_brain(resource);
+		/* The policy comes before the operator's choice. */
+		if (result != SPLIT_BRAIN_AUTO || !discards_secondary(resource) ||
+		    resource->state.role == peer_role)
+			return solve_split_brain(resource);
+		say(resource, "Split-Brain detected, 1 primaries, automatically solved.");
+		return resource->state.role == ROLE_PRIMARY ? SYNC_SOURCE : SYNC_TARGET;
 	}
 	if (result > 0 && my_disk <= DISK_INCONSISTENT) {
 		say(resource, "I shall become SyncSource, but I am inconsistent!");
@@ -180,8 +189,13 @@ static int judge(struct resource *resource, enum role peer_role, enum disk peer_
 
 int handshake(struct resource *resource, enum role peer_role, enum disk peer_disk)
 {
-	int result = judge(resource, peer_role, peer_disk);
+	int result;
 
+	if (discards_secondary(resource) != !!(resource->peer_flags & FLAG_DISCARDS_SECONDARY)) {
+		say(resource, "incompatible after-sb-1pri settings");
+		return -1;
+	}
+	result = judge(resource, peer_role, peer_disk);
 	if (abs(result) >= 100)
 		return -1;
 	if (abs(result) == 2)

@@ -270,6 +270,8 @@ void link_send_uuids(struct resource *resource, unsigned flags)
 		flags |= 2;
 	if (disk == DISK_INCONSISTENT)
 		flags |= 4;
+	if (standin_config_has(&resource->config, "after-sb-1pri", "discard-secondary"))
+		flags |= 64;
 	for (int i = 0; i < UUIDS; i++)
 		put64(data + i * 8, resource->md.uuid[i]);
 	put64(data + UUIDS * 8, resource->out_of_sync);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Protocol C: a write is complete when the local disk and the connected peer have it.
+ * Protocol A: when the local disk has it.
  *
  * Order on one block is that of the single connection: the peer applies what it gets as it comes.
  */
@@ -127,6 +128,10 @@ void replication_write(struct resource *resource, void *fuse, const char *data, 
 	request.local_done = write_local(resource, data, size, offset);
 	if (replicates(&resource->state)) {
 		request.id = ++resource->next_id;
+		if (request.local_done && standin_config_has(&resource->config, "protocol", "A")) {
+			disk_reply_write(fuse, size);
+			request.fuse = NULL;
+		}
 		append(&resource->pending, &request);
 		link_send(resource, MESSAGE_WRITE, 0, request.id, offset, data, size);
 		kernel_wake();

@@ -104,7 +104,8 @@ struct state state_sanitize(const struct resource *resource, struct state old, s
 
 int state_valid(const struct resource *resource, struct state state)
 {
-	if (resource->net && state.role == ROLE_PRIMARY && state.peer == ROLE_PRIMARY)
+	if (resource->net && state.role == ROLE_PRIMARY && state.peer == ROLE_PRIMARY &&
+	    !standin_config_has(&resource->config, "allow-two-primaries", "yes"))
 		return SS_TWO_PRIMARIES;
 	if (state.role == ROLE_SECONDARY && resource->loop_held)
 		return SS_DEVICE_IN_USE;

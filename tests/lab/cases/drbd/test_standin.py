@@ -193,9 +193,9 @@ def test_unknown_things_fail_loudly(pair):
 TOO_MUCH = [
     ("\tdisk { fencing resource-and-stonit; }\n", "'fencing resource-and-stonit'"),
     ("\thandlers { split-brain /bin/true; }\n", "'split-brain' in handlers"),
-    ("\tnet { allow-two-primaries; }\n", "'allow-two-primaries' in net"),
+    ("\tnet { always-asbp yes; }\n", "'always-asbp' in net"),
     ("\tnet { after-sb-0pri discard-zero-changes; }\n", "'after-sb-0pri discard-zero-changes'"),
-    ("\tnet { protocol A; }\n", "'protocol A'"),
+    ("\tnet { protocol B; }\n", "'protocol B'"),
     ("\tdevice /dev/x;\n", "needs a minor"),
     ("\tnet { ping-int 0; }\n", "'0' is not a number from 1 to 120"),
 ]
