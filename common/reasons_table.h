@@ -202,6 +202,7 @@
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services", "Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`", "Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated", "Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down {absent} --accept-loss` gives up any writes that only the peer has") \
+	REASON(WHY_UNSAFE_DRBD, WARNING, "{service}: no automatic failover, because DRBD has been replicating with an unsafe setting", "Correct the resource file on both nodes as `zcsmgr why` shows, then run `drbdadm adjust RESOURCE` on each") \
 	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer", "Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, then `zcsmgr why`") \
 	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself", "") \
 	REASON(WHY_BOTH_OUTDATED, ERROR, "{service}: DRBD is connected, but both replicas are Outdated, as after a resync from an Outdated one", "The replicas are equal, but may lack writes that only a replaced disk had. To accept that, shut {node} down, run `zcsmgr confirm-down {node} --accept-loss` on its peer, and boot {node} once the service runs") \
@@ -242,6 +243,7 @@
 	REASON(WHY_NOT_STARTED, WARNING, "{service}: resource {resource} failed to start on {node}", "") \
 	REASON(WHY_OPTIONAL_FAILED, WARNING, "{service}: optional resource {resource} failed on {node}, and is being retried", "") \
 	REASON(WHY_COMPLAINT, WARNING, "{service}: resource {resource} on {node}", "") \
+	REASON(WHY_DRBD_SETTING, WARNING, "{service}: on {node}", "") \
 	REASON(WHY_NO_ANSWER, WARNING, "{service}: resource {resource} on {node} does not respond", "") \
 	REASON(WHY_LEFTOVER, WARNING, "{service}: resource {resource} is running on {node}, which is not the active node", "") \
 	REASON(WHY_FAILURES, NOTICE, "{service}: failure count on {node} is {n} within restart.window", "To clear it, run `zcsmgr cleanup {service}`") \

@@ -13,6 +13,7 @@
 #include "election.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "unsafe.h"
 #include "update.h"
 #include "view.h"
 
@@ -115,12 +116,16 @@ static bool is_apart(const struct core *core, const struct service *service, int
 	return disk_is_replicated(service) && storage->link != STORAGE_CONNECTED;
 }
 
-/* A service in maintenance does not fail over from a node that is powered off. */
-static bool is_left_there(const struct command *waiting, const struct service *service)
+/* Why the service would not fail over from the node that the command powers off; or REASON_NONE. */
+static enum reason_code why_left_there(const struct core *core, const struct command *waiting,
+				       const struct service *service)
 {
-	return (waiting->command.verb == CORE_VERB_FENCE ||
-		waiting->command.verb == CORE_VERB_CRASH_TEST) &&
-	       maintenance_is_on(service);
+	if (waiting->command.verb != CORE_VERB_FENCE &&
+	    waiting->command.verb != CORE_VERB_CRASH_TEST)
+		return REASON_NONE;
+	if (maintenance_is_on(service))
+		return REASON_WHY_MAINTENANCE;
+	return unsafe_drbd(core, service) ? REASON_WHY_UNSAFE_DRBD : REASON_NONE;
 }
 
 /* A service that no node would run after the command; NULL: there is none. */
@@ -131,9 +136,9 @@ static struct service *would_end(struct core *core, const struct command *waitin
 	service_each(core, service) {
 		int giver = giver_of(core, waiting, service);
 
-		if (giver != CORE_NONE &&
-		    (is_left_there(waiting, service) || is_apart(core, service, giver) ||
-		     election_other(core, service, giver) == CORE_NONE))
+		if (giver != CORE_NONE && (why_left_there(core, waiting, service) != REASON_NONE ||
+					   is_apart(core, service, giver) ||
+					   election_other(core, service, giver) == CORE_NONE))
 			return service;
 	}
 	return NULL;
@@ -155,11 +160,12 @@ static enum reason_code obstacle_of(const struct core *core, const struct servic
 static void refuse(struct core *core, struct command *waiting, struct service *service)
 {
 	int giver = giver_of(core, waiting, service), until = (int)intent_until(service);
+	enum reason_code left_there = why_left_there(core, waiting, service);
 
 	if (until != 0)
 		update_record(core, REASON_WHY_UNTIL, service, until - 1, giver, 0);
-	if (is_left_there(waiting, service))
-		update_record(core, REASON_WHY_MAINTENANCE, service, CORE_NONE, CORE_NONE, 0);
+	if (left_there != REASON_NONE)
+		update_record(core, left_there, service, CORE_NONE, CORE_NONE, 0);
 	if (waiting->command.verb == CORE_VERB_MAINTENANCE)
 		update_record(core, REASON_WHY_STANDBY, service, CORE_NONE, giver, 0);
 	node_each(core, i) {

@@ -22,6 +22,7 @@
 #include "split_brain.h"
 #include "stamps.h"
 #include "state.h"
+#include "unsafe.h"
 #include "update.h"
 #include "view.h"
 
@@ -537,6 +538,8 @@ void why_of_service(const struct core *core, struct core_service_status *status,
 	why_nodes(core, status, service);
 	if (!here && core->self != CORE_NONE)
 		why_last_active(core, status, service);
+	if (service->config->node_count > 1 && unsafe_drbd(core, service))
+		because(core, status, service, REASON_WHY_UNSAFE_DRBD, CORE_NONE);
 	/* The peers can rely on the lease of a lost node only if its watchdog was armed. */
 	if (here && model_mode(core) == MODE_THIRD_VOTE && state_watchdog_ms(core, holder) == 0)
 		because(core, status, service, REASON_WHY_UNARMED, holder);

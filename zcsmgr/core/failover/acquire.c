@@ -15,6 +15,7 @@
 #include "lost_lease.h"
 #include "replica.h"
 #include "send.h"
+#include "unsafe.h"
 #include "update.h"
 #include "view.h"
 
@@ -113,7 +114,8 @@ static bool is_wanted_here(struct core *core, struct service *service)
 	service->acquire.logged_winner = winner;
 	/* The election uses our last report, which may be older than what the peer has just said.
 	 */
-	return winner == core->self && replica_current(core, service);
+	return winner == core->self && replica_current(core, service) &&
+	       !unsafe_awaits_demotion(core, service);
 }
 
 static void await_expiry(struct core *core, struct service *service)

@@ -22,6 +22,7 @@
 #include "peer_state.h"
 #include "phase.h"
 #include "replica.h"
+#include "unsafe.h"
 #include "view.h"
 
 static bool interlock(const struct core *core, const struct service *service, int node)
@@ -31,7 +32,8 @@ static bool interlock(const struct core *core, const struct service *service, in
 	/* DRBD reports on a single peer, so the service must have two nodes. */
 	return core->nodes[node].presence.in_ring && disk_is_replicated(service) &&
 	       service->config->node_count == 2 && storage->known &&
-	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY;
+	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY &&
+	       !unsafe_drbd(core, service);
 }
 
 static bool released(const struct core *core, const struct service *service, int node)

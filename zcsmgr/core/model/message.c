@@ -78,7 +78,8 @@ static void codec_intent(struct cursor *cursor, struct core_intent *intent)
 static void codec_storage(struct cursor *cursor, struct storage *storage)
 {
 	CODEC_FLAGS(cursor, &storage->known, &storage->configured, &storage->suspended,
-		    &storage->syncing, &storage->split_brain, &storage->generations_known);
+		    &storage->syncing, &storage->split_brain, &storage->generations_known,
+		    &storage->unsafe);
 	storage->role = codec_below(cursor, storage->role, STORAGE_PRIMARY + 1);
 	storage->peer_role = codec_below(cursor, storage->peer_role, STORAGE_PRIMARY + 1);
 	storage->disk = codec_below(cursor, storage->disk, STORAGE_UPTODATE + 1);

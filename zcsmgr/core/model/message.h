@@ -15,7 +15,8 @@
  * gateway, continue_alone_after and `needs`, and drops the measured power-off times of version 5.
  * Version 7 adds the operator's restart, and version 8 the replica lease and the stamps. Version 9
  * adds the floor of the peer's stamp, and whether a node is continuous. Version 10 adds the
- * preflight check, and whether a node reaches Zimbra's LDAP.
+ * preflight check, and whether a node reaches Zimbra's LDAP. The flag for unsafe DRBD settings
+ * needs no version: daemons that do not know it send 0 there, and ignore it.
  *
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of

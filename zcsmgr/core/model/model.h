@@ -69,6 +69,7 @@ struct service {
 	struct service_last_active last_active;
 	struct service_stamp stamp;
 	struct service_replica replica;
+	struct service_unsafe unsafe;
 	struct service_jump jump;
 	struct service_pledge pledge;
 	struct service_drbd_op drbd_op;

@@ -34,6 +34,7 @@
 #include "message.h"
 #include "phase.h"
 #include "storing.h"
+#include "unsafe.h"
 #include "update.h"
 #include "view.h"
 
@@ -104,7 +105,8 @@ static bool must_end(const struct core *core, const struct service *service, int
 		     bool witnessed)
 {
 	if (!phase_claims(service->local.phase) || model_mode(core) == MODE_MANUAL ||
-	    !service->replica.storage.stays_frozen || core->nodes[other].daemon.goodbye)
+	    !service->replica.storage.stays_frozen || core->nodes[other].daemon.goodbye ||
+	    unsafe_drbd(core, service))
 		return true;
 	if (model_has_leases(core) && core->nodes[core->self].daemon.state.watchdog_ms == 0)
 		return true;

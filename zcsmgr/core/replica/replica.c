@@ -29,6 +29,10 @@
  * off, has outdated its replica, has been out of the majority for a lease, or has let
  * continue_alone_after pass (expiry.c). In manual mode, an active node that loses us writes
  * alone. There the memory counts only if we were active last, or the peer exited cleanly.
+ *
+ * With unsafe DRBD settings (unsafe.c), the memory counts only in these two cases, too. A Primary
+ * may then have acknowledged writes that we lack, even in our data generation. So the memory begins
+ * only when the peer is seen to demote, and equal generations prove nothing without it.
  */
 #include "replica.h"
 
@@ -43,6 +47,7 @@
 #include "silence.h"
 #include "stamps.h"
 #include "storing.h"
+#include "unsafe.h"
 #include "update.h"
 #include "view.h"
 
@@ -84,9 +89,24 @@ static bool may_be_left(const struct core *core, const struct service *service)
 	       core->now_ms < core->lease.proved_since_ms + DISK_NOTICE_MS + model_renewal_ms(core);
 }
 
+/* Whether unsafe settings may let the peer acknowledge writes that we lack. DRBD's report of a
+   promotion can be overtaken by the disconnection, so the peer's own report of a start counts. */
+static bool may_lag(const struct core *core, const struct service *service)
+{
+	int peer = disk_peer(core, service);
+
+	return peer != CORE_NONE && unsafe_drbd(core, service) && !holds(core, service) &&
+	       (disk_has_primary_peer(&service->replica.storage) ||
+		service->reported.by[peer].phase == PHASE_STARTING);
+}
+
 /* Remembers that both replicas are equal, if they are. */
 static void pair(struct core *core, struct service *service)
 {
+	if (may_lag(core, service)) {
+		service->replica.paired = false;
+		return;
+	}
 	if (service->replica.paired && service->replica.paired_epoch == service->durable->epoch)
 		return;
 	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service) ||
@@ -316,20 +336,31 @@ bool replica_is_later(const struct storage *ours, const struct storage *theirs)
 	return replica_as_new_as(ours, theirs) && !replica_as_new_as(theirs, ours);
 }
 
-/* Whether the memory `paired` counts; see the head of this file. */
-static bool is_paired(const struct core *core, const struct service *service)
+static bool has_memory(const struct service *service)
 {
-	if (!service->replica.paired || service->replica.paired_epoch != service->durable->epoch)
-		return false;
-	if (model_has_leases(core))
-		return core->lease.proved || replica_peer_was_off(core, service);
-	if (model_mode(core) == MODE_FENCING ||
-	    service->stack.last_epoch == service->replica.paired_epoch)
+	return service->replica.paired && service->replica.paired_epoch == service->durable->epoch;
+}
+
+/* Whether the peer has not been active since the memory began: we were active last, or the peer
+   has exited cleanly. */
+static bool was_peer_idle(const struct core *core, const struct service *service)
+{
+	if (service->stack.last_epoch == service->replica.paired_epoch)
 		return true;
 	node_each(core, i)
 		if (model_is_other(core, service, i) && !core->nodes[i].daemon.goodbye)
 			return false;
 	return true;
+}
+
+/* Whether the memory `paired` counts; see the head of this file. */
+static bool is_paired(const struct core *core, const struct service *service)
+{
+	if (!has_memory(service) || (unsafe_drbd(core, service) && !was_peer_idle(core, service)))
+		return false;
+	if (model_has_leases(core))
+		return core->lease.proved || replica_peer_was_off(core, service);
+	return model_mode(core) == MODE_FENCING || was_peer_idle(core, service);
 }
 
 static bool is_known(const struct core *core, int node)
@@ -342,7 +373,7 @@ static bool is_known(const struct core *core, int node)
  * generation. A later generation can be of an abandoned history, which only the accused node's
  * state file would show. A replica with a bitmap generation may have acknowledged writes since its
  * rollback. And a node whose system disk alone was restored has an old stamp, but the later
- * generation.
+ * generation. With unsafe settings, a continuous node may lack writes of the same generation.
  */
 bool replica_peer_is_better(const struct core *core, const struct service *service, int node)
 {
@@ -359,7 +390,7 @@ bool replica_peer_is_better(const struct core *core, const struct service *servi
 		return true;
 	if (old->bitmap != 0 || replica_is_later(old, peers))
 		return false;
-	return stamps.continuous ||
+	return (stamps.continuous && !unsafe_drbd(core, service)) ||
 	       (replica_is_later(peers, old) && stamps_of(core, service, node).own != 0);
 }
 
@@ -391,6 +422,9 @@ static int compare(const struct core *core, const struct service *service)
 			return 0;
 		if (!replica_as_new_as(&service->replica.storage, &report->storage))
 			return 0;
+		if (unsafe_drbd(core, service) && !has_memory(service) &&
+		    !replica_is_later(&service->replica.storage, &report->storage))
+			continue;
 		if (!stamps_are_awaited(core, service, i))
 			result = 1;
 	}
@@ -437,6 +471,7 @@ static bool is_contested(const struct core *core, const struct service *service)
 
 void replica_advance(struct core *core, struct service *service)
 {
+	unsafe_advance(core, service);
 	pair(core, service);
 	if (is_contested(core, service))
 		last_replica_end(core, service);
@@ -462,14 +497,29 @@ static bool is_kept(const struct core *core, const struct service *service)
 	       service->reported.by[peer].storage.disk == STORAGE_INCONSISTENT;
 }
 
-/* An Outdated replica is promoted by force, and only if the operator has given up the peer's. */
+/* A replica is promoted by force only if the operator has given up the peer's. An Outdated one
+   needs that. So may any other with unsafe settings: DRBD refuses it if the handler gives no
+   answer. */
 bool replica_forced(const struct core *core, const struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
 
-	return disk_is_replicated(service) && storage->known && storage->disk == STORAGE_OUTDATED &&
-	       storage->link != STORAGE_CONNECTED && storage->generations_known &&
-	       (replica_loss_is_accepted(core, service) || is_kept(core, service));
+	if (!disk_is_replicated(service) || !storage->known || storage->disk < STORAGE_OUTDATED ||
+	    storage->link == STORAGE_CONNECTED || !storage->generations_known)
+		return false;
+	if (storage->disk == STORAGE_OUTDATED)
+		return replica_loss_is_accepted(core, service) || is_kept(core, service);
+	return storage->unsafe && storage->role == STORAGE_SECONDARY &&
+	       replica_loss_is_accepted(core, service);
+}
+
+/* Whether the connection shows that we have every write, or will once the peer has demoted. With
+   unsafe settings, a Primary whose daemon does not answer would have to be fenced instead. */
+static bool is_replicating(const struct core *core, const struct service *service)
+{
+	return service->replica.storage.link == STORAGE_CONNECTED && !service->replica.denied &&
+	       !stamps_any_went_back(core, service) &&
+	       (!unsafe_awaits_demotion(core, service) || other_is_heard(core, service));
 }
 
 /* Whether this node has gone back in time, or cannot rule that out yet. A node that writes alone
@@ -506,9 +556,7 @@ bool replica_current(const struct core *core, const struct service *service)
 		return replica_forced(core, service);
 	if (storage->split_brain) /* both have unique writes: the operator decides */
 		return replica_loss_is_accepted(core, service);
-	if (holds(core, service) ||
-	    (storage->link == STORAGE_CONNECTED && !service->replica.denied &&
-	     !stamps_any_went_back(core, service)))
+	if (holds(core, service) || is_replicating(core, service))
 		return true;
 	compared = compare(core, service);
 	if (compared >= 0)

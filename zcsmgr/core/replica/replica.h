@@ -9,8 +9,7 @@
 bool replica_current(const struct core *core, const struct service *service);
 /* Whether the node takes part in this view and has such a replica, by its own report. */
 bool replica_current_at(const struct core *core, const struct service *service, int node);
-/* Whether the replica may be used although DRBD calls it Outdated, which needs a forced
-   promotion. */
+/* Whether the replica may be used although DRBD would refuse it, which needs a forced promotion. */
 bool replica_forced(const struct core *core, const struct service *service);
 /* Whether a fence device has reported the DRBD peer off, and we have had no contact since. */
 bool replica_peer_was_off(const struct core *core, const struct service *service);

@@ -45,6 +45,12 @@ struct service_replica {
 	struct storage last_known;
 };
 
+/* DRBD settings that void the proofs.
+   Owner: unsafe.c */
+struct service_unsafe {
+	bool was_reported; /* by either node, since the replicas were last in sync without one */
+};
+
 /* The last jump of our clock.
    Owner: jump_doubt.c */
 struct service_jump {

@@ -254,6 +254,10 @@ static void check_proof(struct inquiry *inquiry, int node)
 	struct reason cannot = reason_for(inquiry, REASON_WHY_CANNOT_FENCE, inquiry->active);
 
 	cannot.other = inquiry->status->nodes[node].nodeid;
+	array_each(why, inquiry->service->why, inquiry->service->why_count) {
+		if (why->code == REASON_WHY_UNSAFE_DRBD)
+			add_reason(inquiry, why);
+	}
 	if (inquiry->status->mode == MODE_MANUAL)
 		add(inquiry, REASON_WHY_NO_FENCING, CORE_NONE);
 	else if (!situation->settings->two_node &&
