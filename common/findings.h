@@ -33,6 +33,9 @@ enum {
 	"Set quorum.device.net.host to the same IP address in corosync.conf on all nodes, run "    \
 	"`corosync-cfgtool -R`, and then `systemctl restart corosync-qdevice` on each node"
 
+/* The cause of a problem that the DRBD monitor shows in the status itself. */
+#define CHECK_CAUSE_DRBD_SETTING "drbd-setting"
+
 /* The prefix of the object of a difference in `same_files`. */
 #define CHECK_SAME_FILE "file "
 

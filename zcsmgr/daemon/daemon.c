@@ -86,6 +86,7 @@ static bool open_executor(struct daemon *daemon)
 	static const struct executor_callbacks callbacks = {
 		.verdict = watches_verdict,
 		.storage = watches_storage,
+		.line = watches_drbd_problem,
 	};
 
 	daemon->context.executor = executor_open(
@@ -429,6 +430,7 @@ void daemon_close(struct daemon *daemon)
 	starts_close(&daemon->starts);
 	losses_close(&daemon->losses);
 	complaints_close(&daemon->complaints);
+	facts_close(&daemon->facts);
 	comparison_close(&daemon->comparison);
 	reach_close(&daemon->reach);
 	gateway_close(&daemon->gateway);

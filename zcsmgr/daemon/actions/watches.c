@@ -188,3 +188,12 @@ void watches_storage(void *data, int service, int resource, const struct storage
 	event.storage.storage = *storage;
 	context_step(watches->context, &event, NULL);
 }
+
+void watches_drbd_problem(void *data, int service, int resource, const char *line)
+{
+	struct watches *watches = ((struct child_owners *)data)->watches;
+	const struct service_config *config = &watches->context->config->services[service];
+
+	if (config->resources[resource].type == RESOURCE_DRBD)
+		facts_drbd_problem(watches->facts, config->name, line);
+}

@@ -27,5 +27,6 @@ void watches_end(struct watches *watches);
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
 		     unsigned flags);
 void watches_storage(void *data, int service, int resource, const struct storage *storage);
+void watches_drbd_problem(void *data, int service, int resource, const char *line);
 
 #endif

@@ -129,6 +129,8 @@ json_t *comparison_problem(const json_t *finding)
 		return field_is(finding, "finding", "ok") ? NULL : snapshot_run_problem(finding);
 	if (field_is(finding, "cause", "no-ldap"))
 		return NULL; /* WHY_LDAP follows that within seconds */
+	if (field_is(finding, "cause", CHECK_CAUSE_DRBD_SETTING))
+		return NULL; /* and WHY_DRBD_SETTING that */
 	/* Errors of the quorum device are in the status already: redundancy.h follows it. */
 	if (is_obstacle || (!*node && begins(object, CHECK_SAME_FILE)))
 		describe_obstacle(finding, text);

@@ -126,6 +126,25 @@ const struct fence_fact *facts_fence_of(const struct facts *facts, uint32_t node
 	return &none;
 }
 
+void facts_drbd_problem(struct facts *facts, const char *service, const char *text)
+{
+	char clean[1024];
+
+	if (!facts->drbd_problems)
+		facts->drbd_problems = json_object();
+	text_clean(clean, sizeof(clean), text, strlen(text));
+	if (*clean)
+		json_array_append_new(json_object_get(facts->drbd_problems, service),
+				      json_string(clean));
+	else
+		json_object_set_new(facts->drbd_problems, service, json_array());
+}
+
+void facts_close(struct facts *facts)
+{
+	json_decref(facts->drbd_problems);
+}
+
 static const struct fact *find(const struct facts *facts, const struct config *config,
 			       const char *service, const char *resource)
 {

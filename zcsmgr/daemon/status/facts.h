@@ -4,6 +4,7 @@
 #ifndef ZCSMGR_FACTS_H
 #define ZCSMGR_FACTS_H
 
+#include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -46,6 +47,7 @@ struct facts {
 	} fences[CORE_NODES];		       /* the last fencing action or query, by target */
 	char state_directory[FACTS_TEXT_SIZE]; /* why it is not writable; empty: it is */
 	struct retries retries;
+	json_t *drbd_problems; /* {SERVICE: [a problem with its DRBD settings]}; NULL: none yet */
 };
 
 const char *facts_state_name(enum fact_state state);
@@ -62,6 +64,11 @@ void facts_start_cancelled(struct fact *fact);
 void facts_fence(struct facts *facts, uint32_t nodeid, bool ok, const char *text);
 /* All zero if there has been none. */
 const struct fence_fact *facts_fence_of(const struct facts *facts, uint32_t nodeid);
+
+/* Adds a problem with the service's DRBD settings. "" removes all of them. */
+void facts_drbd_problem(struct facts *facts, const char *service, const char *text);
+
+void facts_close(struct facts *facts);
 
 /* Call after a reload: maps each service and resource to its new index by name. Their monitors must
    be restarted. */

@@ -97,6 +97,21 @@ static json_t *retry_line(const struct situation *situation, const struct retry_
 	return line;
 }
 
+/* A reload may have taken the disk out of the service. */
+static void add_drbd_problems(json_t *list, const struct situation *situation, unsigned index)
+{
+	const struct service_config *config = &situation->config->services[index];
+	const struct reason reason =
+		situation_reason(REASON_WHY_DRBD_SETTING, (int)index, situation->settings->nodeid);
+
+	if (config->resources[0].type != RESOURCE_DRBD)
+		return;
+	json_each(problem, json_object_get(situation->facts->drbd_problems, config->name)) {
+		json_array_append_new(list, situation_statement(situation, &reason, ", %s",
+								json_string_value(problem)));
+	}
+}
+
 static json_t *complaints_here(const struct situation *situation)
 {
 	json_t *list = json_array();
@@ -114,6 +129,8 @@ static json_t *complaints_here(const struct situation *situation)
 				json_boolean(fact->up && fact->complaint && fact->cannot_start));
 			json_array_append_new(list, line);
 		}
+	for (unsigned i = 0; i < situation->status->service_count; i++)
+		add_drbd_problems(list, situation, i);
 	return list;
 }
 

@@ -71,7 +71,8 @@ static bool may_run_unseen(const struct core_service_status *service)
 	return false;
 }
 
-/* Whether the service is degraded although it is up on the active node. */
+/* Whether the service is degraded although it is up on the active node. DRBD's settings make no
+   difference to its clients. */
 static bool is_in_doubt(const struct situation *situation, unsigned index, int holder)
 {
 	const struct core_service_status *service = &situation->status->services[index];
@@ -79,7 +80,9 @@ static bool is_in_doubt(const struct situation *situation, unsigned index, int h
 	bool doubt = false;
 
 	json_each(line, complaints)
-		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
+		doubt = doubt ||
+			(field_is(line, "service", situation->config->services[index].name) &&
+			 !field_is(line, "code", "WHY_DRBD_SETTING"));
 	return doubt || lacks_carrier(service) || lacks_gateway(situation, index) ||
 	       has_why(service, REASON_WHY_NEEDS, service->holder) ||
 	       has_why(service, REASON_WHY_LDAP, service->holder);

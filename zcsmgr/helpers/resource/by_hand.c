@@ -101,6 +101,12 @@ static int report_line(struct driver_context *context, const char *line)
 	return report("verdict", names_verdict(VERDICT_OK), line, NULL, DONE);
 }
 
+static int report_drbd_problem(struct driver_context *context, const char *line)
+{
+	(void)context;
+	return *line ? report("finding", "warning", line, NULL, ATTENTION) : 0;
+}
+
 static json_t *generation(uint64_t value)
 {
 	return json_sprintf("%016" PRIX64, value);
@@ -114,22 +120,22 @@ static int report_storage(struct driver_context *context, const struct storage *
 	(void)minor;
 	snprintf(text, sizeof(text), "%s, %s", names_disk(storage->disk),
 		 names_link(storage->link));
-	return report("role", names_role(storage->role), text,
-		      json_pack("{s:{s:b, s:b, s:b, s:b, s:b, s:b, s:s, s:s, s:s, s:s, s:s, s:i, "
-				"s:b, s:o, s:o, s:o, s:o}}",
-				"storage", "known", storage->known, "configured",
-				storage->configured, "suspended", storage->suspended, "syncing",
-				storage->syncing, "held", storage->held, "split_brain",
-				storage->split_brain, "role", names_role(storage->role),
-				"peer_role", names_role(storage->peer_role), "disk",
-				names_disk(storage->disk), "peer_disk",
-				names_disk(storage->peer_disk), "link", names_link(storage->link),
-				"percent", (int)storage->percent, "generations_known",
-				storage->generations_known, "current", generation(storage->current),
-				"bitmap", generation(storage->bitmap), "history0",
-				generation(storage->history[0]), "history1",
-				generation(storage->history[1])),
-		      DONE);
+	return report(
+		"role", names_role(storage->role), text,
+		json_pack("{s:{s:b, s:b, s:b, s:b, s:b, s:b, s:b, s:s, s:s, s:s, s:s, s:s, s:i, "
+			  "s:b, s:o, s:o, s:o, s:o}}",
+			  "storage", "known", storage->known, "configured", storage->configured,
+			  "suspended", storage->suspended, "syncing", storage->syncing, "held",
+			  storage->held, "unsafe", storage->unsafe, "split_brain",
+			  storage->split_brain, "role", names_role(storage->role), "peer_role",
+			  names_role(storage->peer_role), "disk", names_disk(storage->disk),
+			  "peer_disk", names_disk(storage->peer_disk), "link",
+			  names_link(storage->link), "percent", (int)storage->percent,
+			  "generations_known", storage->generations_known, "current",
+			  generation(storage->current), "bitmap", generation(storage->bitmap),
+			  "history0", generation(storage->history[0]), "history1",
+			  generation(storage->history[1])),
+		DONE);
 }
 
 static void report_finding(struct driver_report *findings, enum finding finding, const char *text)
@@ -216,6 +222,8 @@ static void act(int action)
 	context->timeout_ms = timeout_of(context->resource, action);
 	context->deadline_ms = monotonic_ms() + context->timeout_ms;
 	context->spare_ms = spare_of(context->resource, action);
+	if (action == WATCH && context->resource->type == RESOURCE_DRBD)
+		context->tell_line = report_drbd_problem;
 	if (action < WATCH)
 		extend(context, 0);
 	if (action == START_ALONE)

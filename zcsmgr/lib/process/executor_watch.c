@@ -122,6 +122,9 @@ static void pass_on(struct watch *watch, const struct process_record *record, ui
 		executor->callbacks->verdict(executor->data, watch->service_index,
 					     watch->resource_index, (enum verdict)record->value,
 					     record->text, record->flags);
+	} else if (record->kind == PROCESS_LINE && executor->callbacks->line) {
+		executor->callbacks->line(executor->data, watch->service_index,
+					  watch->resource_index, record->text);
 	}
 }
 

@@ -369,4 +369,5 @@ def test_what_died_on_its_way_up_is_finished(
     watching.storage(held=True)
     assert Driver(pair.a).outcome("connect") == "ok"
     watching.storage(link="Connected", disk="UpToDate")
-    until("the markers are gone", lambda: pair.a.run("ls", "/run/zcsmgr").out == "", 10)
+    until("only the marker for this pair's missing fencing is left",
+          lambda: pair.a.run("ls", "/run/zcsmgr").out == "r0.unsafe\n", 10)

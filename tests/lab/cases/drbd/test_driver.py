@@ -243,7 +243,8 @@ def test_an_undefined_resource_is_an_error(pair):
     ("protocol A;", "error", "set `net { protocol C; }`"),
     ("allow-two-primaries yes;", "error", "set `net { allow-two-primaries no; }`"),
     ("allow-two-primaries;", "error", "set `net { allow-two-primaries no; }`"),
-    ("after-sb-1pri discard-secondary;", "warning", "after-sb-1pri discard-secondary automatically discards"),
+    ("after-sb-1pri discard-secondary;", "error", "after-sb-1pri discard-secondary automatically discards"),
+    ("rr-conflict violently;", "error", "set `net { rr-conflict disconnect; }`"),
     ("ping-int 10;", "warning", "set `net { ping-int 2;"),
 ])
 def test_dangerous_options_are_found(pair, a, line, level, text):
@@ -541,7 +542,7 @@ def test_a_copy_does_not_give_way_once_the_order_is_over(pair, a, b, watch, kill
     if killed:
         pair.b.run("pkill", "-KILL", "zcsmgr-resource", check=True)
         watch(b)  # as the next daemon does
-        until("it is taken back", lambda: pair.b.run("ls", "/run/zcsmgr").out == "", 10)
+        until("it is taken back", lambda: pair.b.run("ls", "/run/zcsmgr").out == "r0.unsafe\n", 10)
     else:
         assert json.loads(giving_way.communicate(timeout=30)[0])["outcome"] == "failed"
     pair.b.wait_state("WFConnection")

@@ -4,8 +4,8 @@
  * not configured.
  *
  * The core decides whether the local replica may be promoted, and normally DRBD must agree too.
- * Promotion is forced only for a disconnected, Outdated replica, after the operator has accepted
- * the loss of the writes that it missed.
+ * Promotion is forced only for a disconnected replica, after the operator has accepted the loss of
+ * the writes that it missed.
  */
 #include "drbd.h"
 
@@ -149,7 +149,9 @@ static bool may_force(struct driver_context *context)
 	if (drbd_disk_each(context, bring_up) != OUTCOME_OK || !drbd_disk_query(context, &disk))
 		return false;
 	drbd_disk_storage(&disk, &storage);
-	if (storage.disk == STORAGE_OUTDATED &&
+	if ((storage.disk == STORAGE_OUTDATED ||
+	     (storage.disk > STORAGE_OUTDATED &&
+	      drbd_is_marked(drbd_name(context), DRBD_UNSAFE))) &&
 	    drbd_disk_generations(&disk, drbd_left_ms(context), &storage) == 0 &&
 	    storage.current == context->number)
 		return true;
@@ -160,18 +162,21 @@ static bool may_force(struct driver_context *context)
 	return false;
 }
 
-/* Only an Outdated disk needs --force. */
+/* An Outdated disk needs --force. So does any other if the fence-peer handler gives no answer. */
 static enum outcome promote_by_force(struct driver_context *context)
 {
 	struct drbd_events events;
 	struct drbd_result result;
 	struct storage storage;
+	bool is_outdated;
 
 	drbd_begin(context);
 	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
 	drbd_events_storage(&events, &storage);
-	if (storage.disk != STORAGE_OUTDATED)
+	is_outdated = storage.disk == STORAGE_OUTDATED;
+	if (!is_outdated && (storage.disk < STORAGE_OUTDATED || has_connected_replica(&events) ||
+			     !drbd_is_marked(drbd_name(context), DRBD_UNSAFE)))
 		return promote(context, &events);
 	if (has_connected_replica(&events))
 		return driver_fail(
@@ -182,10 +187,10 @@ static enum outcome promote_by_force(struct driver_context *context)
 		drbd_explain(context, &result);
 		return OUTCOME_FAILED;
 	}
-	driver_say(context,
-		   "%s forced to Primary: the local disk was Outdated, and the writes that it "
-		   "missed are lost",
-		   drbd_name(context));
+	driver_say(context, "%s forced to Primary: %s, and the writes that it missed are lost",
+		   drbd_name(context),
+		   is_outdated ? "the local disk was Outdated"
+			       : "the local disk was replicated with an unsafe setting");
 	return OUTCOME_OK;
 }
 

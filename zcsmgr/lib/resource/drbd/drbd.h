@@ -48,6 +48,8 @@ bool drbd_call(struct driver_context *context, const char *verb);
  * operator's `drbdadm disconnect`, which must be left alone.
  */
 #define DRBD_BRINGING_UP "bringing-up"
+/* Marks all resources of a disk while a setting of one is unsafe (drbd_settings_watch.h). */
+#define DRBD_UNSAFE "unsafe"
 
 void drbd_mark_path(const char *resource, const char *mark, char path[DRBD_PATH_SIZE]);
 bool drbd_is_marked(const char *resource, const char *mark);

@@ -7,6 +7,7 @@
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
+#include "drbd_settings.h"
 
 /* Without the marker, nothing would ever connect the resource again. */
 static bool mark(struct driver_context *context)
@@ -73,16 +74,19 @@ bool drbd_is_up(const struct drbd_events *events)
 
 /* The steps of a held bring-up cannot be repeated, so an unfinished one begins anew. `drbdadm up`
    leaves a resource without a disk if the disk was missing. On a slow boot the disk comes later,
-   and `adjust` attaches it. */
+   and `adjust` attaches it. Both would connect with the resource file's split-brain policies. */
 static bool up(struct driver_context *context, const struct drbd_events *events, bool held)
 {
 	struct storage storage;
 
 	drbd_events_storage(events, &storage);
 	if (!storage.configured)
-		return held ? bring_up_held(context) : drbd_call(context, "up");
+		return held || drbd_settings_may_discard(context) ? bring_up_held(context)
+								  : drbd_call(context, "up");
 	if (held && storage.link == STORAGE_STANDALONE && storage.role != STORAGE_PRIMARY)
 		return drbd_call(context, "down") && bring_up_held(context);
+	if (drbd_settings_may_discard(context))
+		return drbd_is_up(events) || drbd_call(context, "attach");
 	return drbd_call(context, "adjust");
 }
 

@@ -7,6 +7,9 @@
 #include <unistd.h>
 
 #include "drbd.h"
+#include "drbd_settings.h"
+
+enum { WORDS = DRBD_POLICIES + 3 }; /* with the verb, --discard-my-data and NULL */
 
 const char *drbd_near_node(const struct driver_context *context)
 {
@@ -68,17 +71,18 @@ static unsigned count_peers(const struct drbd_events *events)
 	return count;
 }
 
-/* drbdadm acts on all connections of a resource, but only drbdadm can connect DRBD 8.4. */
-static bool call(struct driver_context *context, const struct drbd_events *events, const char *verb,
-		 const char *option)
+/* drbdadm acts on all connections of a resource, but only drbdadm can connect DRBD 8.4. For
+   net-options it would also apply the resource file. words: the verb, its options, and NULL. */
+static bool call(struct driver_context *context, const struct drbd_events *events,
+		 const char *const *words)
 {
 	int near = drbd_events_near_peer(events);
-	const char *name = events->resource;
-	char id[16];
-	const char *const of_all[] = {"drbdadm", verb, option ? option : name, option ? name : NULL,
-				      NULL};
-	const char *const of_near[] = {"drbdsetup", verb, name, id, option, NULL};
+	const char *name = events->resource, *verb = *words++;
+	bool is_of_all = near < 0 || (count_peers(events) == 1 && strcmp(verb, "net-options") != 0);
+	const char *argv[WORDS + 3] = {is_of_all ? "drbdadm" : "drbdsetup", verb};
+	unsigned count = 2;
 	struct drbd_result result;
+	char id[16];
 
 	if (!drbd_near_is_identified(context, events))
 		return false;
@@ -89,15 +93,43 @@ static bool call(struct driver_context *context, const struct drbd_events *event
 		return false;
 	}
 	snprintf(id, sizeof(id), "%d", near);
-	return drbd_tool_run(near >= 0 && count_peers(events) > 1 ? of_near : of_all,
-			     drbd_left_ms(context), &result) == 0 ||
+	if (!is_of_all) {
+		argv[count++] = name;
+		argv[count++] = id;
+	}
+	while (*words)
+		argv[count++] = *words++;
+	if (is_of_all)
+		argv[count] = name;
+	return drbd_tool_run(argv, drbd_left_ms(context), &result) == 0 ||
 	       drbd_explain(context, &result);
 }
 
+/* Replaces each split-brain policy that would discard writes. DRBD 8.4 takes its net options from
+   the file with each connect. DRBD 9 has had them since its peer was created. */
 bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
 		       bool discard_my_data)
 {
-	if (!call(context, events, "connect", discard_my_data ? "--discard-my-data" : NULL))
+	const char *connect[WORDS] = {"connect"}, *change[WORDS] = {"net-options"};
+	struct drbd_result result;
+	bool is_drbd_9 = drbd_tool_version(drbd_left_ms(context), &result) >= 9;
+	unsigned count = 1;
+
+	if (is_drbd_9)
+		drbd_tool_call("drbdsetup", "show", events->resource, drbd_left_ms(context),
+			       &result);
+	else
+		drbd_tool_dump(events->resource, drbd_left_ms(context), &result);
+	if (result.code != 0)
+		return drbd_explain(context, &result);
+	if (!is_drbd_9)
+		count += drbd_settings_safe_policies(result.output, connect + 1);
+	else if (drbd_settings_safe_policies(result.output, change + 1) > 0 &&
+		 !call(context, events, change))
+		return false;
+	if (discard_my_data)
+		connect[count] = "--discard-my-data";
+	if (!call(context, events, connect))
 		return false;
 	drbd_unmark(events->resource, DRBD_HELD);
 	return true;
@@ -132,12 +164,12 @@ static bool has_disconnected_itself(struct driver_context *context, const char *
 
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events)
 {
-	return call(context, events, "disconnect", NULL) ||
+	return call(context, events, (const char *const[]){"disconnect", NULL}) ||
 	       has_disconnected_itself(context, events->resource);
 }
 
 bool drbd_near_disconnect_by_force(struct driver_context *context, const struct drbd_events *events)
 {
-	return call(context, events, "disconnect", "--force") ||
+	return call(context, events, (const char *const[]){"disconnect", "--force", NULL}) ||
 	       has_disconnected_itself(context, events->resource);
 }

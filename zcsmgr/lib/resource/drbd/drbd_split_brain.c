@@ -19,6 +19,7 @@
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
+#include "drbd_settings.h"
 
 enum { POLL_MS = 500 };
 
@@ -108,7 +109,8 @@ static bool end_discarding(struct driver_context *context)
 	/* If the state is unknown, reset all connections: that does less harm than a forgotten
 	   discard. */
 	if (!drbd_query(context, &events) || !drbd_near_is_identified(context, &events))
-		return drbd_call(context, "disconnect") && drbd_call(context, "connect");
+		return drbd_call(context, "disconnect") &&
+		       (drbd_settings_may_discard(context) || drbd_call(context, "connect"));
 	drbd_events_storage(&events, &storage);
 	return !events.configured || storage.link == STORAGE_CONNECTED ||
 	       (drbd_near_disconnect(context, &events) &&

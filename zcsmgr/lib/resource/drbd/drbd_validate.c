@@ -3,7 +3,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,89 +13,53 @@
 
 #include "boot_unit.h"
 #include "drbd.h"
+#include "drbd_check.h"
 #include "drbd_near.h"
 #include "drbd_options.h"
+#include "drbd_settings.h"
 #include "drbd_validate.h"
 #include "drbd_volumes.h"
 #include "program.h"
-#include "write_cache.h"
 
 enum {
 	PING_S = 10, /* DRBD's default */
 	PING_MAX_S = 5,
 };
 
-struct check {
-	const char *name;
-	const char *near_node; /* the service's other node, or NULL */
-	struct driver_report *report;
-	enum risk risk; /* of the findings that are added now */
-	int version;
-	bool is_up;
-	struct drbd_result result;   /* the dump of the resource file, until check_devices() */
-	struct drbd_result in_force; /* the kernel's options, if the resource is up */
-};
-
-/* As driver_report_cause(), with the name of the DRBD resource in front. */
-__attribute__((format(printf, 5, 6))) static void add_cause(struct check *check,
-							    enum finding finding, enum risk risk,
-							    const char *cause, const char *format,
-							    ...)
-{
-	char text[DRBD_PROBLEM_SIZE];
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
-	driver_report_cause(check->report, finding, risk, cause, "drbd %s: %s", check->name, text);
-}
-
-__attribute__((format(printf, 3, 4))) static void add(struct check *check, enum finding finding,
-						      const char *format, ...)
-{
-	char text[DRBD_PROBLEM_SIZE];
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
-	add_cause(check, finding, check->risk, NULL, "%s", text);
-}
-
 /* Reports a failed call of drbdadm or drbdsetup. */
-static bool report_failure(struct check *check)
+static bool report_failure(struct drbd_check *check)
 {
 	char text[256];
 
 	drbd_tool_explain(&check->result, check->name, text, sizeof(text));
-	add(check, FINDING_ERROR, "%s", text);
+	drbd_check_add(check, FINDING_ERROR, "%s", text);
 	return false;
 }
 
-static bool check_tools(struct check *check)
+static bool check_tools(struct drbd_check *check)
 {
 	check->version = drbd_tool_version(DRBD_QUERY_MS, &check->result);
 	if (check->version >= 8) {
-		add(check, FINDING_OK, "tools for DRBD %s", check->version == 8 ? "8.4" : "9");
+		drbd_check_add(check, FINDING_OK, "tools for DRBD %s",
+			       check->version == 8 ? "8.4" : "9");
 		return true;
 	}
 	return report_failure(check);
 }
 
 /* Without the module, the tools do not know which version's configuration they should accept. */
-static bool check_module(struct check *check)
+static bool check_module(struct drbd_check *check)
 {
 	char text[256];
 
 	if (!drbd_tool_cannot_load(DRBD_QUERY_MS, &check->result))
 		return true;
 	drbd_tool_explain_module(text, sizeof(text));
-	add(check, FINDING_ERROR, "%s", text);
+	drbd_check_add(check, FINDING_ERROR, "%s", text);
 	return false;
 }
 
-static bool check_defined(struct check *check)
+static bool check_defined(struct drbd_check *check)
 {
 	const char *line;
 	size_t length;
@@ -106,71 +69,16 @@ static bool check_defined(struct check *check)
 	if (check->result.code < 0)
 		return report_failure(check);
 	length = drbd_tool_first_line(check->result.output, &line);
-	add(check, FINDING_ERROR,
-	    "drbdadm rejects the resource: '%.*s'; define it for this host in /etc/drbd.d, in DRBD "
-	    "%s syntax (`fencing` belongs in %s {})",
-	    (int)(length < 200 ? length : 200), line, check->version == 8 ? "8.4" : "9",
-	    check->version == 8 ? "disk" : "net");
+	drbd_check_add(check, FINDING_ERROR,
+		       "drbdadm rejects the resource: '%.*s'; define it for this host in "
+		       "/etc/drbd.d, in DRBD "
+		       "%s syntax (`fencing` belongs in %s {})",
+		       (int)(length < 200 ? length : 200), line, check->version == 8 ? "8.4" : "9",
+		       check->version == 8 ? "disk" : "net");
 	return false;
 }
 
-/* Whether the option has a value anywhere that is not listed in good. */
-static bool deviates(const char *dump, const char *section, const char *key, const char *good,
-		     char *value, size_t size)
-{
-	for (unsigned place = 0; drbd_option(dump, section, key, place, value, size); place++)
-		if (!config_has_option(good, *value ? value : "default"))
-			return true;
-	return false;
-}
-
-/*
- * good lists the accepted values, the recommended one first; "default" stands for an unset option.
- * danger describes the effect of any other value; NULL: another part of the check reports it. An
- * option in the file takes effect only with `drbdadm adjust`, so the kernel's value is checked too
- * if a wrong one may lose writes or prevent a failover. Returns whether the file is correct.
- */
-static bool check_option(struct check *check, enum finding finding, const char *section,
-			 const char *key, const char *good, const char *danger)
-{
-	char value[64];
-
-	if (!deviates(check->result.output, section, key, good, value, sizeof(value))) {
-		if (finding == FINDING_ERROR && check->is_up &&
-		    deviates(check->in_force.output, section, key, good, value, sizeof(value)))
-			add(check, FINDING_ERROR,
-			    "`%s` is correct in the resource file, but the kernel still uses "
-			    "another value; run `drbdadm adjust %s`",
-			    key, check->name);
-		return true;
-	}
-	if (danger)
-		add(check, finding, "%s %s %s; set `%s { %s %.*s; }`", key,
-		    *value ? value : "(not set)", danger, section, key, (int)strcspn(good, ","),
-		    good);
-	return false;
-}
-
-/* check_option() for an option that a failover needs to keep acknowledged writes. */
-static bool check_durable(struct check *check, const char *section, const char *key,
-			  const char *good, const char *danger)
-{
-	bool is_correct;
-
-	check->risk = RISK_DURABILITY;
-	is_correct = check_option(check, FINDING_ERROR, section, key, good, danger);
-	check->risk = RISK_NONE;
-	return is_correct;
-}
-
-static void read_options_in_force(struct check *check)
-{
-	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_QUERY_MS,
-				      &check->in_force) == 0 &&
-		       strstr(check->in_force.output, "resource ");
-}
-
-static bool kernel_has_third(const struct check *check)
+static bool kernel_has_third(const struct drbd_check *check)
 {
 	struct drbd_events events;
 	struct drbd_result result;
@@ -184,109 +92,70 @@ static bool kernel_has_third(const struct check *check)
  * and its loss would suspend I/O. So only the connection to the near peer is checked further.
  * Returns false if that connection cannot be identified.
  */
-static bool check_third(struct check *check)
+static bool check_third(struct drbd_check *check)
 {
 	bool in_file = drbd_validate_replicas(check->result.output) > 2;
 
 	if (check->version == 8 || (!in_file && !kernel_has_third(check)))
 		return true;
 	if (!in_file) {
-		add(check, FINDING_ERROR,
-		    "a third replica is not supported, and the kernel still has one; run `drbdadm "
-		    "adjust %s` to remove it",
-		    check->name);
+		drbd_check_add(check, FINDING_ERROR,
+			       "a third replica is not supported, and the kernel still has one; "
+			       "run `drbdadm "
+			       "adjust %s` to remove it",
+			       check->name);
 		check->is_up = false; /* skip the kernel's options */
 		return true;
 	}
 	if (!drbd_options_keep_connection(check->result.output, check->near_node)) {
-		add(check, FINDING_ERROR,
-		    "a third replica is not supported: zcsmgr cannot identify which peer is %s, "
-		    "and will not promote the resource on this node; remove the third node from "
-		    "the resource file, or give it `disk none`, and run `drbdadm adjust %s` on "
-		    "both nodes",
-		    check->near_node ? check->near_node : "the service's other node", check->name);
+		drbd_check_add(
+			check, FINDING_ERROR,
+			"a third replica is not supported: zcsmgr cannot identify which peer is "
+			"%s, "
+			"and will not promote the resource on this node; remove the third node "
+			"from "
+			"the resource file, or give it `disk none`, and run `drbdadm adjust %s` on "
+			"both nodes",
+			check->near_node ? check->near_node : "the service's other node",
+			check->name);
 		return false;
 	}
 	check->is_up = check->is_up &&
 		       drbd_options_keep_connection(check->in_force.output, check->near_node);
-	add(check, FINDING_ERROR,
-	    "a third replica is not supported: zcsmgr neither monitors nor fences it, and nothing "
-	    "prevents its manual promotion; remove the third node from the resource file, or give "
-	    "it `disk none`, and run `drbdadm adjust %s` on both nodes",
-	    check->name);
+	drbd_check_add(check, FINDING_ERROR,
+		       "a third replica is not supported: zcsmgr neither monitors nor fences it, "
+		       "and nothing "
+		       "prevents its manual promotion; remove the third node from the resource "
+		       "file, or give "
+		       "it `disk none`, and run `drbdadm adjust %s` on both nodes",
+		       check->name);
 	return true;
 }
 
-static void check_options(struct check *check)
-{
-	static const char *const policies[] = {"after-sb-0pri", "after-sb-1pri", "after-sb-2pri"};
-
-	if (check_durable(check, "net", "protocol", "C,c,default",
-			  "acknowledges writes before they are on the peer's disk, so a failover "
-			  "can lose them"))
-		add(check, FINDING_OK, "protocol C");
-	check_option(check, FINDING_ERROR, "net", "allow-two-primaries", "no,off,default",
-		     "lets both nodes write at once");
-	/* Without this policy, a Primary that has lost its peer keeps writing before it is certain
-	   that the peer's replica is not in use. */
-	check_durable(check, check->version == 8 ? "disk" : "net", "fencing",
-		      "resource-and-stonith",
-		      "allows writes while the peer's replica may be in use");
-	for (size_t i = 0; i < sizeof(policies) / sizeof(*policies); i++)
-		check_option(check, FINDING_WARNING, "net", policies[i],
-			     "disconnect,default,discard-zero-changes,consensus",
-			     "automatically discards one node's writes after a split brain");
-	if (check->version == 8)
-		return;
-	check_option(check, FINDING_ERROR, "options", "auto-promote", "no",
-		     "promotes any node on which a program opens the device");
-	check_option(check, FINDING_ERROR, "options", "quorum", "off,no,default", NULL);
-}
-
-static bool has_volatile_cache(const struct check *check)
-{
-	char disk[CONFIG_PATH_SIZE];
-	struct drbd_result result;
-
-	if (drbd_tool_call("drbdadm", "sh-ll-dev", check->name, DRBD_QUERY_MS, &result) != 0)
-		return false;
-	for (unsigned i = 0; drbd_volumes_get(result.output, i, disk, sizeof(disk)); i++)
-		if (write_cache_is_volatile(disk))
-			return true;
-	return false;
-}
-
-/* Only the kernel's options are this node's alone. No error: some battery-backed caches look like
-   volatile ones to the kernel. */
-static void check_flushes(struct check *check)
-{
-	static const char *const keys[] = {"disk-flushes", "md-flushes"};
-	const char *options = check->is_up ? check->in_force.output : check->result.output;
-
-	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++)
-		if (drbd_options_have(options, keys[i], "no") && has_volatile_cache(check))
-			add_cause(check, FINDING_WARNING, RISK_DURABILITY, NULL,
-				  "%s is off on a disk with a write cache, so a power loss can "
-				  "lose synced writes. Set `disk { %s yes; }`, and run "
-				  "`drbdadm adjust %s`",
-				  keys[i], keys[i], check->name);
-}
-
-/* Runs a check of drbd_validate.h. ok: the text to report if it passes, or NULL. */
-static void check_part(struct check *check, const char *ok,
+/* Runs a check of drbd_validate.h. */
+static void check_part(struct drbd_check *check,
 		       void (*part)(const char *dump, char problem[DRBD_PROBLEM_SIZE]))
 {
 	char problem[DRBD_PROBLEM_SIZE] = "";
 
 	part(check->result.output, problem);
 	if (*problem)
-		add(check, FINDING_ERROR, "%s", problem);
-	else if (ok)
-		add(check, FINDING_OK, "%s", ok);
+		drbd_check_add(check, FINDING_ERROR, "%s", problem);
+}
+
+/* drbd_validate_quorum() judges the file. */
+static void check_quorum_in_force(struct drbd_check *check)
+{
+	char in_file[16], in_kernel[16];
+
+	drbd_option(check->result.output, "options", "quorum", 0, in_file, sizeof(in_file));
+	drbd_option(check->in_force.output, "options", "quorum", 0, in_kernel, sizeof(in_kernel));
+	if (check->is_up && *in_kernel && (!*in_file || strcmp(in_file, "off") == 0))
+		drbd_check_add(check, FINDING_ERROR, DRBD_NOT_ADJUSTED, "quorum", check->name);
 }
 
 /* A lost node is not fenced while DRBD still shows it as connected. */
-static void check_ping(struct check *check)
+static void check_ping(struct drbd_check *check)
 {
 	unsigned long seconds = 0;
 	char value[32];
@@ -299,29 +168,31 @@ static void check_ping(struct check *check)
 		seconds = here > seconds ? here : seconds;
 	}
 	if (seconds > PING_MAX_S)
-		add(check, FINDING_WARNING,
-		    "ping-int is %lu s: a failover may wait that long for DRBD to detect a dead "
-		    "peer; set `net { ping-int 2; ping-timeout 5; timeout 15; }`",
-		    seconds);
+		drbd_check_add(check, FINDING_WARNING,
+			       "ping-int is %lu s: a failover may wait that long for DRBD to "
+			       "detect a dead "
+			       "peer; set `net { ping-int 2; ping-timeout 5; timeout 15; }`",
+			       seconds);
 }
 
-static void check_device(struct check *check, const char *device)
+static void check_device(struct drbd_check *check, const char *device)
 {
 	struct stat status;
 
 	if (stat(device, &status) != 0)
-		add_cause(check, FINDING_WARNING, RISK_NONE, "drbd-down",
-			  "%s does not exist yet; bring the resource up with `drbdadm up %s`",
-			  device, check->name);
+		drbd_check_add_cause(
+			check, FINDING_WARNING, RISK_NONE, "drbd-down",
+			"%s does not exist yet; bring the resource up with `drbdadm up %s`", device,
+			check->name);
 	else if (!S_ISBLK(status.st_mode))
-		add(check, FINDING_ERROR,
-		    "%s is not a block device; remove it and run `drbdadm up %s`", device,
-		    check->name);
+		drbd_check_add(check, FINDING_ERROR,
+			       "%s is not a block device; remove it and run `drbdadm up %s`",
+			       device, check->name);
 	else
-		add(check, FINDING_OK, "%s", device);
+		drbd_check_add(check, FINDING_OK, "%s", device);
 }
 
-static void check_devices(struct check *check)
+static void check_devices(struct drbd_check *check)
 {
 	char device[CONFIG_PATH_SIZE];
 	unsigned count = 0;
@@ -331,15 +202,16 @@ static void check_devices(struct check *check)
 	for (; drbd_volumes_get(check->result.output, count, device, sizeof(device)); count++)
 		check_device(check, device);
 	if (count > DRBD_EVENTS_VOLUMES)
-		add(check, FINDING_ERROR,
-		    "the resource has %u volumes, but zcsmgr supports at most %d; split it into "
-		    "several DRBD resources",
-		    count, DRBD_EVENTS_VOLUMES);
+		drbd_check_add(check, FINDING_ERROR,
+			       "the resource has %u volumes, but zcsmgr supports at most %d; split "
+			       "it into "
+			       "several DRBD resources",
+			       count, DRBD_EVENTS_VOLUMES);
 }
 
 /* DRBD's own units bring resources up, and some promote them. When they are stopped, they take the
    disk away from a running mail server. */
-static void check_boot_service(struct check *check)
+static void check_boot_service(struct drbd_check *check)
 {
 	static const struct {
 		const char *before, *after; /* the resource's name */
@@ -363,11 +235,12 @@ static void check_boot_service(struct check *check)
 			 units[i].after ? units[i].after : "");
 		if (!boot_unit_find(unit, fix, sizeof(fix)))
 			continue;
-		add(check, promotes ? FINDING_ERROR : FINDING_WARNING,
-		    "DRBD's own boot service is enabled and would %s; disable it with `%s`",
-		    promotes ? "promote the resource regardless of which node is active"
-			     : "interfere with zcsmgr",
-		    fix);
+		drbd_check_add(
+			check, promotes ? FINDING_ERROR : FINDING_WARNING,
+			"DRBD's own boot service is enabled and would %s; disable it with `%s`",
+			promotes ? "promote the resource regardless of which node is active"
+				 : "interfere with zcsmgr",
+			fix);
 		return;
 	}
 }
@@ -393,7 +266,7 @@ static void find_next_kernel(char name[NAME_MAX + 1])
 
 /* After a kernel upgrade the DRBD 9 module is often missing. The kernel itself ships only 8.4, if
    any. */
-static void check_next_kernel(struct check *check)
+static void check_next_kernel(struct drbd_check *check)
 {
 	char next[NAME_MAX + 1];
 	const char *const argv[] = {"modinfo", "-k", next, "-F", "version", "drbd", NULL};
@@ -407,10 +280,10 @@ static void check_next_kernel(struct check *check)
 			    sizeof(check->result.output));
 	if (code < 0 || (code == 0 && atoi(check->result.output) == check->version))
 		return;
-	add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL,
-		  "kernel %s, which may boot next, has no DRBD %s module; "
-		  "install or build the module before you reboot",
-		  next, check->version == 8 ? "8.4" : "9");
+	drbd_check_add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL,
+			     "kernel %s, which may boot next, has no DRBD %s module; "
+			     "install or build the module before you reboot",
+			     next, check->version == 8 ? "8.4" : "9");
 }
 
 /* drbdadm also prints warnings, and "none" for a diskless node. */
@@ -421,7 +294,7 @@ static bool is_missing(const char *disk)
 
 /* The kernel keeps the disks and addresses that it has loaded, so a wrong file does no harm until
  * the next boot. */
-static void check_next_boot(struct check *check)
+static void check_next_boot(struct drbd_check *check)
 {
 	char problem[DRBD_PROBLEM_SIZE] = "", disk[CONFIG_PATH_SIZE];
 	struct drbd_result result;
@@ -438,37 +311,36 @@ static void check_next_boot(struct check *check)
 				 "after a reboot. Correct `disk` in the resource file",
 				 disk);
 	if (*problem)
-		add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL, "%s", problem);
+		drbd_check_add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL, "%s", problem);
 }
 
-static void check_node_ids(struct check *check, bool before_change)
+static void check_node_ids(struct drbd_check *check, bool before_change)
 {
 	char problem[DRBD_PROBLEM_SIZE] = "";
 
 	if (drbd_validate_node_ids(check->name, check->near_node, before_change,
 				   check->result.output, problem))
-		add_cause(check, FINDING_ERROR, RISK_DRIFT, NULL, "%s", problem);
+		drbd_check_add_cause(check, FINDING_ERROR, RISK_DRIFT, NULL, "%s", problem);
 	else if (*problem)
-		add(check, FINDING_WARNING, "%s", problem);
+		drbd_check_add(check, FINDING_WARNING, "%s", problem);
 }
 
 static void check_resource(const char *name, const char *near_node, bool before_change,
 			   struct driver_report *report)
 {
-	struct check check = {.name = name, .near_node = near_node, .report = report};
+	struct drbd_check check = {.name = name, .near_node = near_node, .report = report};
 
 	if (!check_tools(&check) || !check_module(&check) || !check_defined(&check))
 		return;
 	if (!before_change)
-		read_options_in_force(&check);
+		drbd_check_read_kernel(&check);
 	if (!check_third(&check))
 		return;
-	check_options(&check);
-	check_flushes(&check);
-	check_part(&check, NULL, drbd_validate_quorum);
-	check_part(&check, "fence-peer handler", drbd_validate_handler);
+	drbd_settings_check(&check);
+	check_quorum_in_force(&check);
+	check_part(&check, drbd_validate_quorum);
 	check_ping(&check);
-	check_part(&check, NULL, drbd_validate_packets);
+	check_part(&check, drbd_validate_packets);
 	check_boot_service(&check);
 	check_next_boot(&check);
 	if (check.version >= 9)

@@ -5,11 +5,19 @@
 #define ZCSMGR_DRBD_VALIDATE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 enum { DRBD_PROBLEM_SIZE = 768 };
 
-/* Checks that zcsmgr is the fence-peer handler and that DRBD can call it. Runs the handler once. */
-void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
+/* Names the program through which the module calls its handlers: drbdadm by default. */
+#define DRBD_USERMODE_HELPER "/sys/module/drbd/parameters/usermode_helper"
+
+/* Checks that zcsmgr is the fence-peer handler and that DRBD can call it. Runs the handler once.
+   Returns false if that run gave no result, so that the problem may be only this host's load. */
+bool drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
+
+/* Finds the program that the fence-peer handler's command line begins with; "" if there is none. */
+void drbd_validate_handler_program(const char *dump, char *program, size_t size);
 
 /* Checks that DRBD's own quorum survives the loss of a replica. */
 void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE]);

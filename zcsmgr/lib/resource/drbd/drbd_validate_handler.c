@@ -44,9 +44,9 @@ static bool is_ours(const char *handler)
 /*
  * Runs the handler as the kernel and drbdadm would, but without a resource name, so that it does
  * not contact the daemon. Any exit code but 1 is wrong: DRBD would read 3 as "peer is
- * Inconsistent".
+ * Inconsistent". Returns the exit code, or PROGRAM_*.
  */
-static bool runs(const char *handler, char *why, size_t size)
+static int run(const char *handler, char *why, size_t size)
 {
 	const char *const argv[] = {"env",
 				    "-i",
@@ -67,7 +67,7 @@ static bool runs(const char *handler, char *why, size_t size)
 	else
 		snprintf(why, size, "%.160s",
 			 output[0] ? output : "it hung, was killed, or did not start");
-	return code == EXIT_NO_RESOURCE;
+	return code;
 }
 
 /* Reads the handler's command line, without the quotes. */
@@ -84,11 +84,9 @@ static void read_handler(const char *dump, char handler[HANDLER_SIZE])
 		snprintf(handler, HANDLER_SIZE, "%s", value);
 }
 
-/* The program through which the module calls its handlers: drbdadm by default. */
 static bool has_helper(char helper[HANDLER_SIZE])
 {
-	return !proc_kernel_line(helper, HANDLER_SIZE,
-				 "/sys/module/drbd/parameters/usermode_helper") ||
+	return !proc_kernel_line(helper, HANDLER_SIZE, DRBD_USERMODE_HELPER) ||
 	       access(helper, X_OK) == 0;
 }
 
@@ -101,12 +99,23 @@ static int program_length(const char *handler)
 	return (int)(length < 128 ? length : 128);
 }
 
-void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
+void drbd_validate_handler_program(const char *dump, char *program, size_t size)
+{
+	char handler[HANDLER_SIZE];
+
+	read_handler(dump, handler);
+	snprintf(program, size, "%.*s", program_length(handler), handler);
+}
+
+bool drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 {
 	char handler[HANDLER_SIZE], program[HANDLER_SIZE], why[HANDLER_SIZE];
+	int code = EXIT_NO_RESOURCE;
 
 	find_program(program, sizeof(program));
 	read_handler(dump, handler);
+	if (is_ours(handler))
+		code = run(handler, why, sizeof(why));
 	if (!*handler)
 		snprintf(problem, DRBD_PROBLEM_SIZE,
 			 "no fence-peer handler is configured; add `handlers { fence-peer \"%s "
@@ -117,7 +126,7 @@ void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 			 "the fence-peer handler is %.*s, not zcsmgr's; replace it with \"%s "
 			 "drbd-fence-peer\"",
 			 program_length(handler), handler, program);
-	else if (!runs(handler, why, sizeof(why)))
+	else if (code != EXIT_NO_RESOURCE)
 		snprintf(problem, DRBD_PROBLEM_SIZE,
 			 "the fence-peer handler %.128s does not work (%s), so every failover will "
 			 "fail; replace it with \"%s drbd-fence-peer\"",
@@ -128,4 +137,5 @@ void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 			 "'%s'; remove the parameter from /etc/modprobe.d, and run `echo "
 			 "/sbin/drbdadm >/sys/module/drbd/parameters/usermode_helper`",
 			 why);
+	return code >= 0;
 }

@@ -3,6 +3,7 @@
  * Monitors a DRBD resource, also on the standby. The monitor brings the resource up, so that a
  * Secondary replicates, and reports the state of both replicas whenever it changes. The state comes
  * from `drbdsetup events2`. The monitor exits when that stream ends, and the daemon restarts it.
+ * It also follows the settings on which the core's proofs rest.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -19,6 +20,7 @@
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
+#include "drbd_settings_watch.h"
 #include "drbd_slow_peer.h"
 #include "text.h"
 
@@ -105,6 +107,7 @@ struct watch {
 	struct driver_context *context;
 	struct drbd_disk disk;
 	struct drbd_slow_peer slow_peer;
+	struct drbd_settings_watch settings;
 	int stream; /* the output of drbdsetup */
 	pid_t tool;
 	struct storage storage; /* as reported last */
@@ -237,6 +240,7 @@ static int report_state(struct watch *watch, enum generations generations)
 		drbd_disk_recall_peer(&storage, &watch->storage);
 	}
 	storage.peer_slow = drbd_slow_peer_is_slow(&watch->slow_peer);
+	storage.unsafe = watch->settings.is_unsafe;
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
 	if (watch->reported && minor == watch->minor && storage_equal(&storage, &watch->storage))
@@ -307,6 +311,7 @@ static bool keeps_generations(const struct watch *watch)
 	now.listening = watch->storage.listening;
 	now.held = watch->storage.held;
 	now.peer_slow = watch->storage.peer_slow;
+	now.unsafe = watch->storage.unsafe;
 	drbd_events_copy_generations(&now, &watch->storage);
 	return watch->reported && storage_equal(&now, &watch->storage);
 }
@@ -447,6 +452,15 @@ static int follow_slow_peer(struct watch *watch)
 	return report_state(watch, GENERATIONS_KEPT);
 }
 
+static int follow_settings(struct watch *watch)
+{
+	if (drbd_settings_watch_follow(&watch->settings, watch->context) != 0)
+		return -1;
+	if (!watch->reported || watch->settings.is_unsafe == watch->storage.unsafe)
+		return 0;
+	return report_state(watch, GENERATIONS_KEPT);
+}
+
 /* Sends a keepalive. If monitor_interval is set, this also queries the kernel, in case the events
    were wrong. */
 static int send_keepalive(struct watch *watch, uint64_t now)
@@ -482,6 +496,8 @@ static int wait_ms(const struct watch *watch, uint64_t now)
 	next = sooner(next, watch->generations_ms[0]);
 	next = sooner(next, watch->generations_ms[1]);
 	next = sooner(next, watch->slow_peer.check_ms);
+	if (watch->reported)
+		next = sooner(next, watch->settings.look_ms);
 	if (watch->storage.syncing)
 		next = sooner(next, watch->progress_ms);
 	if (watch->reported && !watch->was_up)
@@ -507,7 +523,7 @@ static int round_once(struct watch *watch)
 			return -1;
 	bring_up(watch, now);
 	if (read_generations_again(watch, now) != 0 || follow_progress(watch, now) != 0 ||
-	    follow_slow_peer(watch) != 0)
+	    follow_slow_peer(watch) != 0 || follow_settings(watch) != 0)
 		return -1;
 	return send_keepalive(watch, now);
 }
@@ -528,6 +544,10 @@ void drbd_watch(struct driver_context *context)
 
 	watch.context = context;
 	watch.up_pause_ms = UP_FIRST_MS;
+	/* Before the bring-up, so that the resource file counts until the kernel has its options.
+	 */
+	if (drbd_settings_watch_follow(&watch.settings, context) != 0)
+		return;
 	prepare(&watch);
 	if (open_stream(&watch) != 0)
 		return;
