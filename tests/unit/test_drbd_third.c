@@ -51,6 +51,7 @@ static int set_up(void **state)
 					  .node = "astapor",
 					  .deadline_ms = monotonic_ms() + 60000};
 	folder_write(folder, "calls", 0644, "%s", "");
+	folder_write(folder, "show", 0644, "%s", "");
 	folder_write(folder, "gi", 0644, GENERATIONS("A0", "00") "\n");
 	folder_write(
 		folder, "drbdsetup", 0755,
@@ -282,6 +283,13 @@ static void test_without_an_identified_near_peer_nothing_is_promoted(void **stat
 
 static int told_minor;
 
+static int ignore_line(struct driver_context *watched, const char *line)
+{
+	(void)watched;
+	(void)line;
+	return 0;
+}
+
 static int end_watch(struct driver_context *watch, const struct storage *storage, int minor)
 {
 	(void)watch;
@@ -297,6 +305,7 @@ static void test_a_primary_with_unidentified_peers_goes_on_and_complains(void **
 	assert_int_equal(drbd_driver.monitor(&context), VERDICT_OK);
 	assert_non_null(strstr(context.text, "which DRBD peer is braavos"));
 	context.tell_storage = end_watch;
+	context.tell_line = ignore_line;
 	drbd_driver.watch(&context);
 	/* With a minor, the next start would promote without a look. */
 	assert_int_equal(told_minor, DRBD_EVENTS_NO_MINOR);

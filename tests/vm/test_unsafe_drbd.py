@@ -21,7 +21,7 @@ def kind():
 
 def test_a_change_in_the_kernel_alone_is_seen(lab, active):
     unsafe_drbd.wait_ready(lab)
-    for verb, option in ("net-options", "--protocol=A"), ("disk-options", "--fencing=dont-care"):
+    for verb, option in ("net-options", "--protocol=B"), ("disk-options", "--fencing=dont-care"):
         lab.exec(active, "drbdadm", verb, option, "optzimbra")
         unsafe_drbd.wait_no_failover(lab)
         lab.until("the fix is shown", lambda: lab.is_told(3 - active, "run `drbdadm adjust optzimbra`"))

@@ -21,9 +21,9 @@ def commit():
 
 def test_the_service_stays_and_can_be_moved_but_not_crash_tested(lab, mail, active, passive):
     suite, failures = lab.suite(active), mail.failures()
-    with unsafe_drbd.in_file(lab, "defaults", "protocol-a"):
+    with unsafe_drbd.in_file(lab, "protocol-a", "no-handler"):
         unsafe_drbd.adjust(lab)
-        for name in ("defaults", "protocol-a"):
+        for name in ("protocol-a", "no-handler"):
             unsafe_drbd.wait_shown(lab, name)
         unsafe_drbd.wait_no_failover(lab)
         refused = lab.zcsmgr(passive, "fence", NAMES[active - 1], "--yes", check=False)
@@ -35,8 +35,8 @@ def test_the_service_stays_and_can_be_moved_but_not_crash_tested(lab, mail, acti
 
 
 def test_a_setting_that_is_only_in_the_file_is_shown_and_stops_no_failover(lab, mail, active, passive):
-    with unsafe_drbd.in_file(lab, "protocol-a"):
-        unsafe_drbd.wait_shown(lab, "protocol-a")
+    with unsafe_drbd.in_file(lab, "protocol-b"):
+        unsafe_drbd.wait_shown(lab, "protocol-b")
         assert "WHY_UNSAFE_DRBD" not in lab.why(passive)
         lab.crash(active)
         lab.wait_active(passive)
@@ -74,7 +74,7 @@ def test_each_setting_loses_no_mail(lab, mail, name, when, fault):
             if fault == "power-cut":
                 lab.crash(active)
             else:
-                lab.unplug(active, *unsafe_drbd.CLUSTER_LINKS)
+                unsafe_drbd.isolate(lab, active)
             lab.wait_active(3 - active, seconds=180)
             lab.wait_powered_on(active)
             return

@@ -95,6 +95,7 @@ enum {
 	ERR_NO_DISK = 138,
 	ERR_DISCARD_IMPOSSIBLE = 123,
 	ERR_CONNECTED = 151,
+	ERR_STONITH_AND_PROTOCOL_A = 154,
 	ERR_INVALID_REQUEST = 162,
 	ERR_STANDIN = 1000, /* the stand-in itself failed or does not know: exit code 20 */
 };

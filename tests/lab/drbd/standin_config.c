@@ -40,6 +40,7 @@ static const struct number_option net_numbers[] = {
 /* The options that take a word, with each word that the stand-in models. */
 static const char *const net_words[][2] = {
 	{"protocol", "C"},
+	{"protocol", "B"},
 	{"protocol", "A"},
 	{"allow-two-primaries", "no"},
 	{"allow-two-primaries", "yes"},

@@ -97,6 +97,8 @@ const char *error_name(int code)
 		return "Device minor not allocated";
 	case ERR_NO_DISK:
 		return "Device does not have a disk-config";
+	case ERR_STONITH_AND_PROTOCOL_A:
+		return "Fencing policy resource-and-stonith only with prot B or C allowed";
 	case ERR_DISCARD_IMPOSSIBLE:
 		return "--discard-my-data not allowed when primary.";
 	case ERR_CONNECTED:

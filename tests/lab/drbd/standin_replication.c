@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Protocol C: a write is complete when the local disk and the connected peer have it.
- * Protocol A: when the local disk has it.
+ * Protocol A: when the local disk has it. Protocol B is like C, since the peer writes at once.
  *
  * Order on one block is that of the single connection: the peer applies what it gets as it comes.
  */

@@ -376,6 +376,9 @@ static int connect_net(struct resource *resource, bool discard_my_data)
 		return ERR_NET_CONFIGURED;
 	if (discard_my_data && wanted.role == ROLE_PRIMARY)
 		return ERR_DISCARD_IMPOSSIBLE;
+	if (resource->config.fencing == FENCING_RESOURCE_AND_STONITH &&
+	    standin_config_has(&resource->config, "protocol", "A"))
+		return ERR_STONITH_AND_PROTOCOL_A;
 	if (link_open(resource)) {
 		say(resource, "stand-in: cannot listen on %s: %s",
 		    resource->config.hosts[resource->config.self].ip, strerror(errno));

@@ -5,11 +5,12 @@ import contextlib
 import re
 from typing import NamedTuple, Tuple
 
+from support.lab import qnetd
 from support.lab.watched import NAMES
 
 FILE = "/etc/drbd.d/optzimbra.res"
 SHOWN_S = 10  # the status must not be OK over a danger for longer
-CLUSTER_LINKS = ("ring", "disk", "vote")
+PROTOCOL = "`net { protocol C; }`"
 FENCING = "`disk { fencing resource-and-stonith; }`"
 HANDLER = 'drbd-fence-peer"'
 
@@ -24,7 +25,10 @@ SETTINGS = {
     "defaults": Setting(r"fencing resource-and-stonith;|fence-peer \".*\";", "", (FENCING, HANDLER)),
     "no-handler": Setting(r"fence-peer \".*\";", "", (HANDLER,)),
     "other-handler": Setting(r"fence-peer \".*\";", 'fence-peer "exit 7";', (HANDLER,)),
-    "protocol-a": Setting("protocol C;", "protocol A;", ("`net { protocol C; }`",)),
+    # DRBD refuses protocol A together with resource-and-stonith.
+    "protocol-a": Setting(r"(?s)protocol C;(.*)resource-and-stonith;", r"protocol A;\1resource-only;",
+                          (PROTOCOL, FENCING)),
+    "protocol-b": Setting("protocol C;", "protocol B;", (PROTOCOL,)),
     "two-primaries": Setting(r"\tnet \{", "\tnet { allow-two-primaries yes;",
                              ("`net { allow-two-primaries no; }`",)),
     "discards": Setting(r"\tnet \{", "\tnet { after-sb-1pri discard-secondary;",
@@ -106,12 +110,17 @@ def cut_power(lab, active):
     lab.wait_powered_on(active)
 
 
-def partition(lab, active):
+def isolate(lab, active):
     """The active node keeps its clients, and the standby gets the quorum device's vote."""
-    lab.unplug(active, *CLUSTER_LINKS)
+    lab.exec(active, "ip", "route", "add", "blackhole", qnetd.ADDRESS)  # until the node is fenced
+    lab.cut()
+
+
+def partition(lab, active):
+    isolate(lab, active)
     wait_standby_declines(lab, 3 - active)
     lab.wait_powered_on(active)
-    lab.plug(active)
+    lab.heal()
 
 
 def accept_loss(lab, lost):

@@ -30,7 +30,7 @@ def split(pair):
     pair.b.adm("secondary")
 
 
-@pytest.mark.parametrize("own", ["net { protocol A; }", "net { allow-two-primaries yes; }", DISCARDS,
+@pytest.mark.parametrize("own", ["net { protocol B; }", "net { allow-two-primaries yes; }", DISCARDS,
                                  'handlers { fence-peer "exit 7"; }'])
 def test_a_change_is_reported_and_so_is_its_repair(pair, watch, version, own):
     watching = watch(configure(pair.a, safe(version), ""))
@@ -43,7 +43,7 @@ def test_a_change_is_reported_and_so_is_its_repair(pair, watch, version, own):
 
 def test_the_first_report_has_the_verdict(pair, watch, version):
     pair.a.adm("down")
-    assert watch(configure(pair.a, safe(version), "net { protocol A; }", adjust=False)).storage()["unsafe"]
+    assert watch(configure(pair.a, safe(version), "net { protocol B; }", adjust=False)).storage()["unsafe"]
 
 
 def test_a_detached_disk_and_a_missing_peer_are_no_unsafe_settings(pair, watch, version):
@@ -55,7 +55,7 @@ def test_a_detached_disk_and_a_missing_peer_are_no_unsafe_settings(pair, watch, 
     assert not watch(driver).storage()["unsafe"]
 
 
-@pytest.mark.parametrize("own, is_unsafe", [("", False), ("net { protocol A; }", True)])
+@pytest.mark.parametrize("own, is_unsafe", [("", False), ("net { protocol B; }", True)])
 def test_an_unreadable_answer_keeps_the_verdict_of_the_last_monitor(pair, watch, version, own, is_unsafe):
     driver = configure(pair.a, safe(version), own)
     first = watch(driver)
@@ -102,3 +102,9 @@ def test_the_stand_in_acknowledges_early_with_protocol_a(pair, version):
     pair.cut()
     pair.a.write(1, "only here")
     assert pair.a.adm("cstate").out.strip() == "Connected"
+
+
+def test_the_stand_in_refuses_protocol_a_with_our_fencing_policy(pair, version):
+    pair.a.adm("down")
+    configure(pair.a, safe(version), "net { protocol A; }", adjust=False)
+    assert "(154)" in pair.a.adm("up", check=False).err

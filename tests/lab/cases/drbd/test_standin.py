@@ -195,7 +195,7 @@ TOO_MUCH = [
     ("\thandlers { split-brain /bin/true; }\n", "'split-brain' in handlers"),
     ("\tnet { always-asbp yes; }\n", "'always-asbp' in net"),
     ("\tnet { after-sb-0pri discard-zero-changes; }\n", "'after-sb-0pri discard-zero-changes'"),
-    ("\tnet { protocol B; }\n", "'protocol B'"),
+    ("\tnet { protocol D; }\n", "'protocol D'"),
     ("\tdevice /dev/x;\n", "needs a minor"),
     ("\tnet { ping-int 0; }\n", "'0' is not a number from 1 to 120"),
 ]

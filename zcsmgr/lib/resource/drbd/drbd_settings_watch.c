@@ -122,11 +122,9 @@ static struct drbd_settings_verdict check_resource(const struct drbd_settings_wa
 		return failed;
 	if (check->result.code == 0 && take_files(inputs, check->result.output))
 		inputs->files = digest_files(inputs);
-	/* A third replica needs other options; see check_third(). */
-	if (drbd_validate_replicas(check->result.output) > 2) {
-		drbd_options_keep_connection(check->result.output, check->near_node);
-		drbd_options_keep_connection(check->in_force.output, check->near_node);
-	}
+	/* No proof rests on the connection to a tie-breaker or a third replica. */
+	drbd_options_keep_connection(check->result.output, check->near_node);
+	drbd_options_keep_connection(check->in_force.output, check->near_node);
 	return drbd_settings_check(check);
 }
 
