@@ -6,12 +6,12 @@
  */
 #include <stdarg.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "check_subjects.h"
 #include "field.h"
 #include "findings.h"
 #include "host.h"
+#include "premises.h"
 #include "text.h"
 
 /* ---- this node ------------------------------------------------------------------------------ */
@@ -28,18 +28,6 @@ __attribute__((format(printf, 3, 4))) static void warn_of(struct check *check, c
 	check_report_risk(check, FINDING_WARNING, RISK_PROOF, object, text);
 }
 
-/* The name in corosync.conf of an algorithm that votes for one partition only; NULL: it is none. */
-static const char *safe_algorithm(const char *shown)
-{
-	static const char *const names[][2] = {
-		{"Fifty-Fifty split", "ffsplit"}, {"LMS", "lms"}, {"2 Node LMS", "2nodelms"}};
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		if (strcmp(shown, names[i][0]) == 0)
-			return names[i][1];
-	return NULL;
-}
-
 /* The first setting that the client has not loaded; NULL: there is none. */
 static const char *find_unloaded(const struct cluster_qdevice *client,
 				 const struct cluster_info *info)
@@ -54,7 +42,7 @@ static const char *find_unloaded(const struct cluster_qdevice *client,
 			 info->qdevice_tie_breaker[0] ? info->qdevice_tie_breaker : "lowest");
 	if (strcmp(client->host, info->qdevice_host) != 0)
 		return "net.host or port";
-	if (strcmp(safe_algorithm(client->algorithm),
+	if (strcmp(premises_safe_algorithm(client),
 		   info->qdevice_algorithm[0] ? info->qdevice_algorithm : "ffsplit") != 0)
 		return "net.algorithm";
 	if (strcmp(client->tie_breaker, tie_breaker) != 0)
@@ -68,7 +56,7 @@ bool check_premises_client_is_current(const struct check *check)
 {
 	const struct cluster_qdevice *client = &check->qdevice;
 
-	return client->pid != 0 && safe_algorithm(client->algorithm) &&
+	return client->pid != 0 && premises_safe_algorithm(client) &&
 	       !find_unloaded(client, &check->corosync);
 }
 
@@ -83,16 +71,8 @@ static void check_client(struct check *check)
 			"not count. "
 			"`corosync-qdevice-tool -s` must work there without further options",
 			check->node);
-	if (client->pid == 0)
+	if (client->pid == 0 || !premises_safe_algorithm(client))
 		return;
-	if (!safe_algorithm(client->algorithm)) {
-		warn_of(check, "quorum device",
-			"corosync-qdevice on %s uses the algorithm %s, which may vote for both "
-			"sides of a partition. Set `algorithm: ffsplit` in "
-			"corosync.conf, and run `zcsmgr copy-config --apply`",
-			check->node, client->algorithm);
-		return;
-	}
 	unloaded = find_unloaded(client, &check->corosync);
 	if (unloaded)
 		warn_of(check, "quorum device",
@@ -101,38 +81,16 @@ static void check_client(struct check *check)
 			check->node, unloaded);
 }
 
-/* With two_node no proof rests on quorum. */
-static void check_majority(struct check *check)
-{
-	const struct cluster_info *info = &check->corosync;
-	uint32_t votes = 0, needed = info->expected_votes / 2 + 1;
-
-	for (unsigned i = 0; i < info->node_count; i++)
-		votes += info->nodes[i].votes;
-	/* expected_votes of the file applies again when a node boots alone. */
-	if (!info->last_man_standing)
-		needed = MIN(needed, info->needed_votes);
-	if (2 * needed <= votes)
-		warn_of(check, "corosync",
-			"%u of the nodes' %u votes give %s quorum, so both sides of a partition "
-			"may have it. Remove expected_votes and "
-			"allow_downscale from corosync.conf, and restart Corosync on each node",
-			needed, votes, check->node);
-	if (info->last_man_standing && !info->wait_for_all)
-		warn_of(check, "corosync",
-			"%s runs with last_man_standing and without wait_for_all, so nodes that "
-			"boot behind a partition may get quorum too. "
-			"Remove last_man_standing from corosync.conf, and restart Corosync on each "
-			"node",
-			check->node);
-}
-
 void check_premises(struct check *check)
 {
-	if (check->corosync.node_count == 0 || check->corosync.two_node)
+	json_auto_t *faults = NULL;
+
+	if (check->corosync.node_count == 0)
 		return;
-	check_majority(check);
-	if (check->corosync.qdevice)
+	faults = premises_faults(&check->corosync, &check->qdevice, check->node);
+	json_each(fault, faults)
+		check_report_take(check, json_incref(fault));
+	if (check->corosync.qdevice && !check->corosync.two_node)
 		check_client(check);
 }
 
@@ -140,15 +98,7 @@ void check_premises(struct check *check)
 
 json_t *check_premises_here(const struct check *check)
 {
-	const struct cluster_info *info = &check->corosync;
-
-	if (info->node_count == 0)
-		return json_object();
-	return json_pack("{s:i, s:i, s:i, s:i, s:i, s:i, s:i}", "two_node", (int)info->two_node,
-			 "last_man_standing", (int)info->last_man_standing, "auto_tie_breaker_node",
-			 (int)info->tie_breaker, "token", (int)info->token_ms, "consensus",
-			 (int)info->consensus_ms, "quorum.device.timeout", (int)info->qdevice_ms,
-			 "quorum.device.sync_timeout", (int)info->qdevice_sync_ms);
+	return check->corosync.node_count > 0 ? premises_settings(&check->corosync) : json_object();
 }
 
 /* The daemons compare the servers continuously, and show a difference in the status themselves. */
@@ -176,27 +126,9 @@ static json_t *compare_servers(json_t *hosts)
 			    servers);
 }
 
-/* Returns a finding for the first setting in which the two nodes differ, or NULL. */
-static json_t *compare_pair(json_t *hosts, const char *one, const char *other)
+static json_t *settings_of(json_t *hosts, const char *node)
 {
-	const json_t *theirs = json_object_get(json_object_get(hosts, other), "premises");
-	const char *key;
-	json_t *value;
-
-	json_object_foreach(json_object_get(json_object_get(hosts, one), "premises"), key, value) {
-		if (json_object_get(theirs, key) &&
-		    !json_equal(json_object_get(theirs, key), value))
-			return host_with_risk(
-				host_finding(
-					NULL, "warning", "corosync",
-					"%s is %.0f on %s, but %.0f on %s. Make corosync.conf the "
-					"same on all nodes, and run `corosync-cfgtool -R`. "
-					"If the difference stays, restart Corosync on each node",
-					key, json_number_value(value), one,
-					field_number(theirs, key), other),
-				RISK_PROOF);
-	}
-	return NULL;
+	return json_object_get(json_object_get(hosts, node), "premises");
 }
 
 json_t *check_premises_compare(json_t *hosts)
@@ -209,7 +141,10 @@ json_t *check_premises_compare(json_t *hosts)
 		if (json_object_size(json_object_get(host, "premises")) == 0)
 			continue;
 		if (previous)
-			json_array_append_new(findings, compare_pair(hosts, previous, node));
+			json_array_append_new(findings,
+					      premises_difference(previous,
+								  settings_of(hosts, previous),
+								  node, settings_of(hosts, node)));
 		previous = node;
 	}
 	return findings;
