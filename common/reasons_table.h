@@ -185,6 +185,7 @@
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started", "Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{service}: failover waits for {node} to self-fence: its lease or watchdog expires within {s} s", "") \
 	REASON(WHY_CLEARANCE_ALONE, WARNING, "{service}: failover is blocked: {node} may have the only up-to-date replica, in which case it continues without quorum and does not self-fence", "") \
+	REASON(WHY_CLEARANCE_QUORUM, WARNING, "{service}: failover is blocked: {node} may have quorum too, because Corosync's settings are unsafe or differ between the nodes", "Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_UNARMED, WARNING, "{service}: failover is blocked: the watchdog of {node} was disarmed, or may have been disarmed since the last contact", "Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_RUNS, INFO, "{service}: {node} reports that it still runs some of the resources", "") \
 	REASON(WHY_FOREIGN, ERROR, "{service}: another machine answers for the VIP (resource {resource})", "Find that machine and stop it") \
@@ -252,6 +253,7 @@
 	/* status: the cluster and its nodes */ \
 	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states", "") \
 	REASON(WHY_MANUAL, NOTICE, "manual mode: not every node has a fence agent, so failover from a lost node waits for `zcsmgr confirm-down NODE`", "") \
+	REASON(WHY_QUORUM_UNSAFE, NOTICE, "{service}: Corosync's settings are unsafe or differ between the nodes. If a node becomes unreachable, it must be fenced or confirmed down", "Run `zcsmgr check` for the fix") \
 	REASON(WHY_UNARMED, NOTICE, "{service}: the watchdog of {node} is not armed (see `zcsmgr history` there). If {node} becomes unreachable, failover may wait for `zcsmgr confirm-down {node}`", "") \
 	REASON(WHY_DEAF, ERROR, "corosync is hung on this node: no messages arrive from any node", "Run `systemctl kill --signal=KILL corosync` before this node is fenced; systemd restarts Corosync, and the services keep running") \
 	REASON(WHY_OUT, WARNING, "{node} is offline", "") \

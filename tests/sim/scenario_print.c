@@ -64,8 +64,8 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 	const struct config *config = scenario->config;
 
 	fprintf(file, "nodes %u\n", cluster->node_count);
-	fprintf(file, "quorum %s%s%s\n", quorums[cluster->quorum],
-		cluster->heuristics ? " heuristics" : "",
+	fprintf(file, "quorum %s%s%s%s\n", quorums[cluster->quorum],
+		cluster->one_vote ? " one-vote" : "", cluster->heuristics ? " heuristics" : "",
 		cluster->wait_for_all ? " wait_for_all" : "");
 	fprintf(file, "drbd %s%s%s\n",
 		cluster->drbd_fencing == SIM_DRBD_STONITH ? "stonith" : "dont-care",

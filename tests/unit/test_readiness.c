@@ -225,10 +225,15 @@ static void a_watchdog_replaces_the_fence_device_only_with_a_third_vote(void **s
 	expect("WHY_CANNOT_FENCE", "ready");
 	settings.two_node = false;
 	expect("ready", "ready");
+	settings.doubted = 1U << 1;
+	expect("WHY_CANNOT_FENCE", "ready");
+	settings.doubted = 0;
 	situation.redundancy = &no_vote_for_braavos;
 	expect("WHY_DEVICE_LOST", "ready");
 	status.mode = MODE_THIRD_VOTE;
 	config.fencing_count = 0;
+	settings.doubted = 1U << 1;
+	expect("WHY_QUORUM_UNSAFE", "ready");
 	status.nodes[0].watchdog_ms = 0;
 	expect("WHY_UNARMED", "ready");
 	status.mode = MODE_MANUAL;

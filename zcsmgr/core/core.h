@@ -389,6 +389,9 @@ struct core_settings {
 	uint32_t consensus_ms;
 	uint32_t device_ms; /* quorum.device.timeout; 0: there is no quorum device */
 	uint32_t sync_ms;   /* quorum.device.sync_timeout */
+	/* A bit for each of nodes[] that may have quorum at the same time as this node, or that
+	   counts with other times. Its absence from the majority proves nothing. */
+	uint32_t doubted;
 	/* The highest protocol version to use; 0: the highest that this program supports. */
 	unsigned protocol;
 };

@@ -28,6 +28,7 @@ struct sim_cluster {
 	char names[SIM_NODES][CONFIG_NAME_SIZE];
 	enum sim_quorum { SIM_TWO_NODE, SIM_MAJORITY, SIM_QDEVICE } quorum;
 	bool wait_for_all;
+	bool one_vote;	 /* is enough for quorum, as with `expected_votes: 1` */
 	bool heuristics; /* of the quorum device: it prefers the node with the first service */
 	uint32_t token_ms, consensus_ms;
 	uint32_t device_timeout_ms; /* how long a node keeps the vote that the device has taken away

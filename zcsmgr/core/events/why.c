@@ -111,6 +111,8 @@ static void why_blocked(const struct core *core, struct core_service_status *sta
 		because(core, status, service, REASON_WHY_CLEARANCE_BLOCKED, node);
 	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
 		because(core, status, service, REASON_WHY_CLEARANCE_ALONE, node);
+	else if (lease_is_doubted(core, node) && !other->presence.in_ring)
+		because(core, status, service, REASON_WHY_CLEARANCE_QUORUM, node);
 	else if (model_mode(core) == MODE_THIRD_VOTE && !other->presence.in_ring)
 		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
 	else if (model_mode(core) == MODE_MANUAL)
@@ -416,6 +418,14 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
 
+static bool has_doubted_peer(const struct core *core, const struct service *service)
+{
+	node_each(core, i)
+		if (model_is_other(core, service, i) && lease_is_doubted(core, i))
+			return true;
+	return false;
+}
+
 /* The command that chooses needs both nodes, and their data generations. Those of a disk that was
    just promoted are read later. */
 static bool needs_choice(const struct core *core, const struct service *service, int node)
@@ -543,6 +553,8 @@ void why_of_service(const struct core *core, struct core_service_status *status,
 	/* The peers can rely on the lease of a lost node only if its watchdog was armed. */
 	if (here && model_mode(core) == MODE_THIRD_VOTE && state_watchdog_ms(core, holder) == 0)
 		because(core, status, service, REASON_WHY_UNARMED, holder);
+	if (has_doubted_peer(core, service))
+		because(core, status, service, REASON_WHY_QUORUM_UNSAFE, CORE_NONE);
 	if (status->failures > 0)
 		because_of(core, status, service, REASON_WHY_FAILURES, CORE_NONE, core->self,
 			   status->failures);

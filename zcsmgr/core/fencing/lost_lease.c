@@ -71,12 +71,17 @@ static uint64_t last_renewal_ms(const struct core *core, int index)
 	return model_later(at_ms, last_joined_ms(core, index)) + model_renewal_ms(core);
 }
 
+bool lease_is_doubted(const struct core *core, int index)
+{
+	return model_has_leases(core) && (core->settings.doubted >> index & 1) != 0;
+}
+
 static bool may_conclude(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
 	return model_has_leases(core) && core->cluster.quorate && view_matched(core) &&
-	       !node->presence.in_ring && !node->presence.present;
+	       !node->presence.in_ring && !node->presence.present && !lease_is_doubted(core, index);
 }
 
 uint64_t lease_expires_ms(const struct core *core, const struct service *service, int index)

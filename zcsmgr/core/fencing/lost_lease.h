@@ -23,4 +23,8 @@ void lease_await_lapse(struct core *core, int node, uint64_t since_ms);
 /* The node's state was delivered. `was`: whether its previous state reported DRBD as connected. */
 void lease_disk_reported(struct core *core, struct service *service, int node, bool was);
 
+/* Whether Corosync's settings may let the node renew its lease while we have quorum without it.
+   Then it never counts as expired or lapsed. */
+bool lease_is_doubted(const struct core *core, int index);
+
 #endif

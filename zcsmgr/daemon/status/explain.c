@@ -36,7 +36,8 @@ static bool advises_confirmation(enum reason_code code)
 {
 	return code == REASON_WHY_CLEARANCE_CUT_OFF || code == REASON_WHY_CLEARANCE_BLOCKED ||
 	       code == REASON_WHY_CLEARANCE_MANUAL || code == REASON_WHY_CLEARANCE_BOOT ||
-	       code == REASON_WHY_CLEARANCE_UNARMED || code == REASON_WHY_SUSPENDED_ABSENT;
+	       code == REASON_WHY_CLEARANCE_UNARMED || code == REASON_WHY_CLEARANCE_QUORUM ||
+	       code == REASON_WHY_SUSPENDED_ABSENT;
 }
 
 static bool needs_accepted_loss(const struct core_status *status, const struct reason *reason)

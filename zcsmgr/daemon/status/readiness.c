@@ -247,11 +247,20 @@ static void check_quorum(struct inquiry *inquiry, int node)
 	add_line(inquiry, node_report_vote_line(inquiry->situation, CORE_NONE));
 }
 
-/* With a third vote, an armed watchdog proves the active node off even if no fence agent works. */
+static bool is_doubted(const struct inquiry *inquiry, int node)
+{
+	return node >= 0 && (inquiry->situation->settings->doubted >> node & 1) != 0;
+}
+
+/* With a third vote, an armed watchdog proves the active node off even if no fence agent works.
+   That needs safe settings in Corosync. */
 static void check_proof(struct inquiry *inquiry, int node)
 {
 	const struct situation *situation = inquiry->situation;
 	struct reason cannot = reason_for(inquiry, REASON_WHY_CANNOT_FENCE, inquiry->active);
+	bool is_armed = !situation->settings->two_node &&
+			inquiry->status->nodes[inquiry->active].watchdog_ms != 0;
+	bool doubted = is_doubted(inquiry, node) || is_doubted(inquiry, inquiry->active);
 
 	cannot.other = inquiry->status->nodes[node].nodeid;
 	array_each(why, inquiry->service->why, inquiry->service->why_count) {
@@ -260,11 +269,11 @@ static void check_proof(struct inquiry *inquiry, int node)
 	}
 	if (inquiry->status->mode == MODE_MANUAL)
 		add(inquiry, REASON_WHY_NO_FENCING, CORE_NONE);
-	else if (!situation->settings->two_node &&
-		 inquiry->status->nodes[inquiry->active].watchdog_ms != 0)
+	else if (is_armed && !doubted)
 		return;
 	else if (!config_find_fencing(situation->config, name_of(inquiry, inquiry->active)))
-		add(inquiry, REASON_WHY_UNARMED, inquiry->active);
+		add(inquiry, is_armed ? REASON_WHY_QUORUM_UNSAFE : REASON_WHY_UNARMED,
+		    is_armed ? CORE_NONE : inquiry->active);
 	else if (node_report_cannot_fence(situation, (unsigned)node, (unsigned)inquiry->active))
 		add_reason(inquiry, &cannot);
 	else

@@ -50,6 +50,7 @@ static void read_quorum(struct reader *reader)
 	else
 		reader_refuse(reader, "allowed: two_node, majority, qdevice");
 	cluster->heuristics = cluster->quorum == SIM_QDEVICE && reader_take(reader, "heuristics");
+	cluster->one_vote = cluster->quorum == SIM_MAJORITY && reader_take(reader, "one-vote");
 	cluster->wait_for_all = reader_take(reader, "wait_for_all");
 }
 

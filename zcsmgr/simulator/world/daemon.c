@@ -323,6 +323,7 @@ static void fill_settings(const struct sim *sim, int node, struct core_settings 
 		settings->nodes[i].nodeid = i + 1;
 		memcpy(settings->nodes[i].name, cluster->names[i], sizeof(settings->nodes[i].name));
 	}
+	settings->doubted = cluster->one_vote ? UINT32_MAX : 0;
 	settings->has_rtc = !sim->machines[node].no_rtc;
 	settings->protocol = sim->machines[node].protocol;
 }

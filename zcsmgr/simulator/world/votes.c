@@ -40,7 +40,7 @@ static bool count(struct sim *sim, int node)
 		expected++;
 		votes += machine->vote;
 	}
-	if (sim->cluster.quorum == SIM_TWO_NODE)
+	if (sim->cluster.quorum == SIM_TWO_NODE || sim->cluster.one_vote)
 		quorate = votes >= 1;
 	else
 		quorate = votes >= expected / 2 + 1;
