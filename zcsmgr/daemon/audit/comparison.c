@@ -304,10 +304,8 @@ void comparison_joined(struct comparison *comparison)
 
 /* ---- running zcsmgr-check ------------------------------------------------------------------- */
 
-static void on_line(void *data, uint64_t id, const char *line)
+void comparison_output_append(struct comparison_output *output, const char *line)
 {
-	struct comparison *comparison = ((struct child_owners *)data)->comparison;
-	struct comparison_output *output = &comparison->outputs[id];
 	size_t length = strlen(line);
 	char *text = realloc(output->text, output->size + length + 1);
 
@@ -316,6 +314,23 @@ static void on_line(void *data, uint64_t id, const char *line)
 	memcpy(text + output->size, line, length + 1);
 	output->text = text;
 	output->size += length;
+}
+
+json_t *comparison_output_take(struct comparison_output *output, enum outcome outcome)
+{
+	json_t *result =
+		outcome == OUTCOME_OK && output->text ? json_loads(output->text, 0, NULL) : NULL;
+
+	free(output->text);
+	*output = (struct comparison_output){0};
+	return result;
+}
+
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	struct comparison *comparison = ((struct child_owners *)data)->comparison;
+
+	comparison_output_append(&comparison->outputs[id], line);
 }
 
 /* Replaces the digest of the file that was checked by whether it differs from the one in force. */
@@ -348,14 +363,10 @@ static void end_host_check(const struct context *context, json_t *host, const ch
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct comparison *comparison = ((struct child_owners *)data)->comparison;
-	struct comparison_output *output = &comparison->outputs[id];
-	json_t *result =
-		outcome == OUTCOME_OK && output->text ? json_loads(output->text, 0, NULL) : NULL;
+	json_t *result = comparison_output_take(&comparison->outputs[id], outcome);
 	char reason[256];
 
 	text_clean(reason, sizeof(reason), text, strlen(text));
-	free(output->text);
-	*output = (struct comparison_output){0};
 	/* After OUTCOME_STUCK this is called again when the child has exited. */
 	if (id == HOST_CHECK) {
 		comparison->checks_host = outcome == OUTCOME_STUCK;

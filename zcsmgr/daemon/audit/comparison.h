@@ -39,6 +39,10 @@ struct comparison_output {
 	size_t size;
 };
 
+void comparison_output_append(struct comparison_output *output, const char *line);
+/* Empties the output. Returns it as a new value; NULL: the program has failed. */
+json_t *comparison_output_take(struct comparison_output *output, enum outcome outcome);
+
 struct comparison {
 	const struct context *context;
 	struct agents *agents;

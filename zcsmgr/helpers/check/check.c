@@ -116,8 +116,7 @@ static bool can_read_rtc(void)
 	return seconds[0] != '\0';
 }
 
-struct check *check_open(const char *config_path, const char *node, bool json, FILE *out,
-			 struct config_error *error)
+struct check *check_new(const char *node, bool json, FILE *out)
 {
 	struct check *check = mmap(NULL, sizeof(*check), PROT_READ | PROT_WRITE,
 				   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -125,10 +124,18 @@ struct check *check_open(const char *config_path, const char *node, bool json, F
 	if (check == MAP_FAILED)
 		err(CHECK_ERRORS, "zcsmgr check");
 	*check = (struct check){.out = out, .json = json, .findings = json_array()};
-	check->has_rtc = can_read_rtc();
-	check->has_one_processor = sysconf(_SC_NPROCESSORS_ONLN) == 1;
 	if (node)
 		snprintf(check->node, sizeof(check->node), "%s", node);
+	return check;
+}
+
+struct check *check_open(const char *config_path, const char *node, bool json, FILE *out,
+			 struct config_error *error)
+{
+	struct check *check = check_new(node, json, out);
+
+	check->has_rtc = can_read_rtc();
+	check->has_one_processor = sysconf(_SC_NPROCESSORS_ONLN) == 1;
 	check_corosync_query(check);
 	if (!check->node[0])
 		use_host_name(check, config_path);

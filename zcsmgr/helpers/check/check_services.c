@@ -56,10 +56,10 @@ static void send_outside(struct driver_report *report, const char *what, const c
 	process_send(child->fd, &record);
 }
 
-/* Runs in the child. data is a struct driver_context. */
-static void validate(int fd, void *data)
+/* Runs in the child. */
+static void validate_with(int fd, struct driver_context *context,
+			  void (*validator)(struct driver_context *, struct driver_report *))
 {
-	struct driver_context *context = data;
 	struct child_report child = {
 		.report = {.add = send_finding, .add_outside = send_outside},
 		.service = context->service,
@@ -67,8 +67,14 @@ static void validate(int fd, void *data)
 		.fd = fd,
 	};
 
-	driver_validate(context, &child.report);
+	validator(context, &child.report);
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
+}
+
+/* Runs in the child. data is a struct driver_context. */
+static void validate(int fd, void *data)
+{
+	validate_with(fd, data, driver_validate);
 }
 
 /* Calls the function in a child, with a struct driver_context for the resource. */

@@ -21,6 +21,7 @@ void check_needs(struct check *check, struct service_config *service);
 
 /* Whether `zcsmgr verify` has found differences that are not repaired yet. */
 void check_verification(struct check *check);
+void check_service_verification(struct check *check, const struct service_config *service);
 /* Whether this output of `drbdsetup events2 --now --statistics` proves that no block is marked as
    out of sync with the near peer. events: initialised for the resource, and still empty. */
 bool check_verification_in_sync(struct drbd_events *events, const char *dump);
@@ -112,6 +113,8 @@ void check_nodes(struct check *check, const char *socket);
 
 /* ---- shared helpers ------------------------------------------------------------------------- */
 
+/* A check without a configuration. node may be NULL. */
+struct check *check_new(const char *node, bool json, FILE *out);
 /* Queries Corosync, and reads the file for the given node; node NULL: for this one. check->config
    is NULL if the file is invalid. */
 struct check *check_open(const char *config_path, const char *node, bool json, FILE *out,

@@ -76,17 +76,20 @@ static void report_difference(struct check *check, const char *service, const js
 			 field_number(record, "differing_bytes") / 1024, service);
 }
 
+void check_service_verification(struct check *check, const struct service_config *service)
+{
+	json_auto_t *record = verification_read(VERIFICATION_DIRECTORY, service->name);
+
+	if (!field_is(record, "result", "different") || !config_has_node(service, check->node))
+		return;
+	if (!is_resynced(service, check->node))
+		report_difference(check, service->name, record);
+	else if (check->for_daemon) /* if it fails, the next comparison tries again */
+		verification_set_resynced(VERIFICATION_DIRECTORY, service->name, record);
+}
+
 void check_verification(struct check *check)
 {
-	array_each(service, check->config->services, check->config->service_count) {
-		json_auto_t *record = verification_read(VERIFICATION_DIRECTORY, service->name);
-
-		if (!field_is(record, "result", "different") ||
-		    !config_has_node(service, check->node))
-			continue;
-		if (!is_resynced(service, check->node))
-			report_difference(check, service->name, record);
-		else if (check->for_daemon) /* if it fails, the next comparison tries again */
-			verification_set_resynced(VERIFICATION_DIRECTORY, service->name, record);
-	}
+	array_each(service, check->config->services, check->config->service_count)
+		check_service_verification(check, service);
 }

@@ -51,6 +51,9 @@ json_t *host_server_name_check(const struct service_config *service, const char 
 json_t *host_finding(const char *node, const char *finding, const char *object, const char *format,
 		     ...) __attribute__((format(printf, 4, 5)));
 
+/* Returns the finding for a volume group that is active beside the active node. */
+json_t *host_active_group(const char *node, const char *group, const char *where);
+
 /* Adds the key "risk" to a finding, unless the risk is RISK_NONE. Returns the finding. */
 json_t *host_with_risk(json_t *finding, enum risk risk);
 

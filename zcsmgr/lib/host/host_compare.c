@@ -247,6 +247,17 @@ static void compare_packages(json_t *findings, const json_t *hosts, const json_t
 				     count, list, count > PACKAGES_NAMED ? "; and others" : ""));
 }
 
+json_t *host_active_group(const char *node, const char *group, const char *where)
+{
+	char object[HOST_KEY_SIZE + 16];
+
+	snprintf(object, sizeof(object), "volume group %s", group);
+	return host_finding(node, "error", object,
+			    "active on %s, but only one node may write to it. Run `vgchange -an "
+			    "%s` on the standby",
+			    where, group);
+}
+
 /* Finds volume groups that are active on several nodes. A node reports only its active groups.
  */
 static void compare_volume_groups(json_t *findings, const json_t *hosts, const json_t *keys)
@@ -258,16 +269,10 @@ static void compare_volume_groups(json_t *findings, const json_t *hosts, const j
 	json_object_foreach((json_t *)keys, key, unused) {
 		json_auto_t *values = find_values(hosts, key);
 		const char *nodes = json_string_value(json_object_get(values, "active"));
-		char object[HOST_KEY_SIZE + 16];
 
 		if (strncmp(key, kind, strlen(kind)) != 0 || !nodes || !strchr(nodes, ','))
 			continue;
-		snprintf(object, sizeof(object), "volume group %s", key + strlen(kind));
-		json_array_append_new(findings,
-				      host_finding(NULL, "error", object,
-						   "active on %s, but only one node may write to "
-						   "it. Run `vgchange -an %s` on the standby",
-						   nodes, key + strlen(kind)));
+		json_array_append_new(findings, host_active_group(NULL, key + strlen(kind), nodes));
 	}
 }
 

@@ -245,6 +245,17 @@ static void check_unit(const char *directory, struct driver_report *report)
 			      directory, fix);
 }
 
+static void check_boot(const struct driver_context *context, const struct filesystem_state *state,
+		       struct driver_report *report)
+{
+	const char *directory = context->resource->filesystem.directory;
+
+	check_fstab(context, state->directory, report);
+	check_unit(directory, report);
+	if (strcmp(state->directory, directory) != 0)
+		check_unit(state->directory, report);
+}
+
 void filesystem_validate(struct driver_context *context, struct driver_report *report)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
@@ -263,9 +274,6 @@ void filesystem_validate(struct driver_context *context, struct driver_report *r
 	filesystem_validate_durability(config, &state, report);
 	if (!state.mounted)
 		filesystem_validate_subvolume(config, report);
-	check_fstab(context, state.directory, report);
-	check_unit(config->directory, report);
-	if (strcmp(state.directory, config->directory) != 0)
-		check_unit(state.directory, report);
+	check_boot(context, &state, report);
 	driver_report(report, FINDING_OK, "%s on %s checked", config->device, config->directory);
 }

@@ -281,6 +281,15 @@ check_related(struct check *check, const struct systemd_unit *unit, const char *
 	sd_bus_message_unref(others);
 }
 
+static void check_starters(struct check *check, const struct systemd_unit *unit)
+{
+	check_boot(check, unit);
+	check_related(check, unit, "TriggeredBy", report_starter);
+	check_related(check, unit, "WantedBy", report_starter);
+	check_related(check, unit, "RequiredBy", report_starter);
+	check_related(check, unit, "UpheldBy", report_starter);
+}
+
 /* Comes last, since a server that hangs uses up the time. */
 static void check_durability(struct check *check, const struct systemd_unit *unit)
 {
@@ -314,11 +323,7 @@ static void check_unit(struct check *check)
 		return;
 	}
 	for (unsigned i = 0; i < check->units.count; i++) {
-		check_boot(check, &check->units.of[i]);
-		check_related(check, &check->units.of[i], "TriggeredBy", report_starter);
-		check_related(check, &check->units.of[i], "WantedBy", report_starter);
-		check_related(check, &check->units.of[i], "RequiredBy", report_starter);
-		check_related(check, &check->units.of[i], "UpheldBy", report_starter);
+		check_starters(check, &check->units.of[i]);
 		if (systemd_unit_is_service(&check->units.of[i]))
 			check_stop_timeout(check, &check->units.of[i]);
 	}
@@ -337,14 +342,19 @@ static void check_unit(struct check *check)
 		check_durability(check, &check->units.of[i]);
 }
 
-void systemd_validate(struct driver_context *context, struct driver_report *report)
+static struct check begin(const struct driver_context *context, struct driver_report *report)
 {
-	struct check check = {
+	return (struct check){
 		.context = context,
 		.report = report,
 		.bus.is_impatient = true,
 		.bus.deadline_ms = monotonic_ms() + ANSWER_MS,
 	};
+}
+
+void systemd_validate(struct driver_context *context, struct driver_report *report)
+{
+	struct check check = begin(context, report);
 
 	if (systemd_unit_query(&check.bus, context->resource->systemd.unit, &check.units) == 0)
 		check_unit(&check);
