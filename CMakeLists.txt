@@ -61,7 +61,8 @@ zcsmgr_folder(common common PkgConfig::LIBCONFIG PkgConfig::JANSSON pthread)
 set(systemd_definition ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
 set_source_files_properties(common/config/config_service.c common/config/config_settings.c
 	zcsmgr/helpers/check/check_services.c zcsmgr/helpers/resource/serve.c zcsmgr/lib/resource/driver.c
-	zcsmgr/lib/resource/driver_validate.c PROPERTIES COMPILE_DEFINITIONS ${systemd_definition})
+	zcsmgr/lib/resource/driver_dangers.c zcsmgr/lib/resource/driver_validate.c
+	PROPERTIES COMPILE_DEFINITIONS ${systemd_definition})
 set_source_files_properties(common/helper_program.c PROPERTIES
 	COMPILE_DEFINITIONS ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 # The core includes nothing but itself and the plain declarations of common/.

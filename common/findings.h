@@ -13,6 +13,13 @@
  *          "timers": {each timer of a backup or a rehearsal that fits this node: is it enabled}}
  *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}
  *   REPORTS: {"astapor": HOST, ...}
+ *
+ * The checks that guard the data of one service (daemon/audit/dangers.h):
+ *
+ *   REQUEST: {"node", "service", "standby": another node runs the service,
+ *             "unarmed": the watchdog should be armed, and is not}
+ *   DANGERS: {"findings": as in HOST, "unreadable": {each object that was not checked: true},
+ *             "inputs": {DIRECTORY: [patterns of the names in it that the findings depend on]}}
  */
 #ifndef ZCSMGR_FINDINGS_H
 #define ZCSMGR_FINDINGS_H

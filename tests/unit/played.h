@@ -167,6 +167,8 @@ static struct executor {
 	void *data;
 	const char *run_directory;
 	bool comparison_fails;
+	const char *dangers; /* the output of the checks that guard data; NULL: they find nothing */
+	unsigned danger_checks;
 	bool is_up[CONFIG_SERVICES][CONFIG_RESOURCES];
 	bool watched[CONFIG_SERVICES][CONFIG_RESOURCES];
 	unsigned watch_count;
@@ -359,6 +361,11 @@ int executor_call(struct executor *executor, const struct executor_caller *calle
 	(void)timeout_ms;
 	if (task->kind == TASK_COMPARISON)
 		return played_compare(caller, id, task->input);
+	if (task->kind == TASK_DANGERS) {
+		executor->danger_checks++;
+		return played_end_soon(caller, id, (struct played_end){OUTCOME_OK, ""},
+				       strdup(executor->dangers ? executor->dangers : "{}"));
+	}
 	if (task->kind == TASK_LDAP_MONITOR)
 		return 0; /* runs beside the call that a test waits for, and reports nothing */
 	executor->caller = caller;

@@ -154,6 +154,7 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 {
 	switch (message->kind) {
 	case PEER_CHECK_REQUEST:
+		dangers_recheck(&daemon->dangers);
 		comparison_receive_request(&daemon->comparison, message->check.for_client);
 		break;
 	case PEER_CHECK_RESULT:
@@ -219,6 +220,7 @@ static void wire_callbacks(struct daemon *daemon)
 	daemon->child_owners.alerts = &daemon->alerts;
 	daemon->child_owners.agents = &daemon->agents;
 	daemon->child_owners.comparison = &daemon->comparison;
+	daemon->child_owners.dangers = &daemon->dangers;
 	daemon->child_owners.losses = &daemon->losses;
 }
 
@@ -274,6 +276,7 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->agents.resources = &daemon->resources;
 	daemon->comparison.context = context;
 	daemon->comparison.agents = &daemon->agents;
+	dangers_open(&daemon->dangers, context, &daemon->comparison);
 	daemon->overview.context = context;
 	daemon->overview.facts = &daemon->facts;
 	daemon->overview.in_force = &daemon->in_force;
@@ -282,6 +285,7 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->overview.starts = &daemon->starts;
 	daemon->overview.membership = &daemon->membership;
 	daemon->overview.comparison = &daemon->comparison;
+	daemon->overview.dangers = &daemon->dangers;
 	daemon->overview.agents = &daemon->agents;
 	daemon->overview.alerts = &daemon->alerts;
 	daemon->overview.self_fencing = &daemon->self_fencing;
@@ -438,6 +442,7 @@ void daemon_close(struct daemon *daemon)
 	timer_disarm(daemon->context.loop, &daemon->alarm);
 	if (!worker_close(daemon->context.worker, 1000))
 		return; /* hung disk: the rest is freed when the process exits */
+	dangers_close(&daemon->dangers);
 	state_file_close(daemon->state_file);
 	journal_close(daemon->context.journal);
 	free(daemon->context.core);

@@ -57,6 +57,7 @@ struct daemon {
 	struct self_fencing self_fencing;
 	struct lifecycle lifecycle;
 	struct comparison comparison;
+	struct dangers dangers;
 	struct agents agents;
 	struct alerts alerts;
 	struct problems problems;

@@ -166,6 +166,7 @@ static void switch_config(struct daemon *daemon)
 	fence_memory_reloaded(&daemon->fence_memory, old);
 	resources_reloaded(&daemon->resources, old);
 	agents_retest(&daemon->agents);
+	dangers_reloaded(&daemon->dangers);
 	alerts_begin(&daemon->alerts);
 	free(old);
 }
@@ -290,6 +291,7 @@ static void update_observers(struct daemon *daemon)
 	peer_macs_follow(&daemon->peer_macs, &status);
 	reach_follow(&daemon->reach, &status);
 	gateway_follow(&daemon->gateway, &status);
+	dangers_follow(&daemon->dangers, &situation);
 }
 
 void step_publish(struct daemon *daemon)

@@ -96,9 +96,41 @@ static bool is_about_fencing(const json_t *troubles)
 	return false;
 }
 
-/* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
- * check` and in the event that is logged for each new problem. only: the findings replace just the
- * problem of that object; NULL: they replace all problems. */
+/* Appends the finding's problem, if it has one. Its text omits the fix, which is in `zcsmgr check`
+   and in the event that is logged if the problem is new. */
+static void add_problem(const struct comparison *comparison, json_t *problems,
+			const json_t *finding, bool is_logged)
+{
+	json_auto_t *problem = comparison_problem(finding);
+	const char *text = field_text(problem, "text");
+
+	if (!problem || json_array_size(problems) >= COMPARISON_TROUBLES ||
+	    is_known(problems, text))
+		return;
+	json_array_append(problems, problem);
+	if (is_logged && !is_known(comparison->shown, text))
+		records_note(comparison->context, REASON_WARNING, field_text(problem, "code"), NULL,
+			     text,
+			     field_is(finding, "text", text) ? NULL : field_text(finding, "text"));
+}
+
+/* The dangers come first, because the status has room for only a few problems. */
+static void update_shown(struct comparison *comparison)
+{
+	json_t *shown = json_array();
+
+	json_each(one, comparison->followed)
+		json_array_append(shown, one);
+	json_each(one, comparison->troubles) {
+		if (!is_known(comparison->followed, field_text(one, "text")))
+			json_array_append(shown, one);
+	}
+	json_decref(comparison->shown);
+	comparison->shown = shown;
+	console_changed(comparison->context->console);
+}
+
+/* only: the findings replace just the problem of that object; NULL: they replace all problems. */
 static void update_problems(struct comparison *comparison, const json_t *findings, const char *only)
 {
 	json_t *troubles = json_array();
@@ -107,23 +139,45 @@ static void update_problems(struct comparison *comparison, const json_t *finding
 		if (only && !field_is(one, "object", only))
 			json_array_append(troubles, one);
 	}
-	json_each(one, findings) {
-		json_auto_t *problem = comparison_problem(one);
-		const char *text = field_text(problem, "text");
-
-		if (!problem || json_array_size(troubles) >= COMPARISON_TROUBLES ||
-		    is_known(troubles, text))
-			continue;
-		json_array_append(troubles, problem);
-		if (!is_known(comparison->troubles, text))
-			records_note(comparison->context, REASON_WARNING,
-				     field_text(problem, "code"), NULL, text,
-				     field_is(one, "text", text) ? NULL : field_text(one, "text"));
-	}
+	json_each(one, findings)
+		add_problem(comparison, troubles, one, true);
 	json_decref(comparison->troubles);
 	comparison->troubles = troubles;
 	agents_verify(comparison->agents, is_about_fencing(troubles));
-	console_changed(comparison->context->console);
+	update_shown(comparison);
+}
+
+/* The text of a problem may also stand for other errors of its object. So the nodes are compared
+   again. */
+static void drop_ended(struct comparison *comparison, const json_t *followed)
+{
+	for (size_t i = json_array_size(comparison->troubles); i-- > 0;) {
+		const char *text = field_text(json_array_get(comparison->troubles, i), "text");
+
+		if (!is_known(comparison->followed, text) || is_known(followed, text))
+			continue;
+		comparison_renew(comparison);
+		json_array_remove(comparison->troubles, i);
+	}
+}
+
+/* A difference between the nodes is normal during a reload, so problems.h logs it only if it lasts.
+ */
+void comparison_show_dangers(struct comparison *comparison, json_t *findings)
+{
+	json_t *followed;
+
+	if (json_equal(findings, comparison->dangers))
+		return;
+	followed = json_array();
+	json_each(one, findings)
+		add_problem(comparison, followed, one, json_object_get(one, "node") != NULL);
+	drop_ended(comparison, followed);
+	json_decref(comparison->dangers);
+	json_decref(comparison->followed);
+	comparison->dangers = json_incref(findings);
+	comparison->followed = followed;
+	update_shown(comparison);
 }
 
 /* ---- requests ------------------------------------------------------------------------------- */
@@ -444,6 +498,9 @@ void comparison_close(struct comparison *comparison)
 	json_decref(comparison->collecting.hosts);
 	json_decref(comparison->evaluating.hosts);
 	json_decref(comparison->troubles);
+	json_decref(comparison->dangers);
+	json_decref(comparison->followed);
+	json_decref(comparison->shown);
 	free(comparison->outputs[HOST_CHECK].text);
 	free(comparison->outputs[EVALUATION].text);
 	free(comparison->outputs[RUN].text);

@@ -11,6 +11,8 @@
  * The result of a backup or a rehearsal does not wait for a comparison. It is sent by itself, and
  * zcsmgr-check stores and evaluates it on each node.
  *
+ * Nor do the findings that can lose data (dangers.h). The status shows them with the others.
+ *
  * A result is a HOST of findings.h, but here "clock" is in seconds since 1970, and
  * "edited": true says that the node's zcsmgr.conf is not the one in force.
  */
@@ -51,8 +53,11 @@ struct comparison {
 	bool checks_host; /* a child is checking this host */
 	bool stores_run;  /* a child is storing the result of a backup or a rehearsal */
 	struct comparison_output outputs[3]; /* by the id of the child */
-	json_t *troubles;		     /* the "differences" of situation.h */
-	struct timer ending;		     /* timeout of the running comparison */
+	json_t *troubles;		     /* the problems that the last comparison has found */
+	json_t *dangers;		     /* the findings of comparison_show_dangers() */
+	json_t *followed;		     /* their problems */
+	json_t *shown;	     /* `followed` and `troubles`: the "differences" of situation.h */
+	struct timer ending; /* timeout of the running comparison */
 	struct timer next;
 	uint64_t next_ms;
 };
@@ -68,6 +73,9 @@ void comparison_receive_result(struct comparison *comparison, uint32_t sender, j
 /* Call after each step of the core. Sends a request that is due, and ends a comparison for which no
  * further result can arrive. */
 void comparison_follow(struct comparison *comparison, const struct core_status *status);
+/* Shows these findings in place of the previous ones. A problem that ends here also ends if a
+   comparison has found it. */
+void comparison_show_dangers(struct comparison *comparison, json_t *findings);
 /* Schedules a comparison in a few minutes, unless one is due by then. */
 void comparison_soon(struct comparison *comparison);
 /* The same, but within seconds if a problem is known, which a change may have fixed. */

@@ -59,7 +59,8 @@ struct context {
 
 /* The executor passes one pointer to all callbacks. Each callback finds its own part here. */
 struct child_owners {
-	void *resources, *watches, *leftovers, *needs, *alerts, *agents, *comparison, *losses;
+	void *resources, *watches, *leftovers, *needs, *alerts, *agents, *comparison, *dangers,
+		*losses;
 };
 
 /*

@@ -67,7 +67,8 @@ void overview_situation(const struct overview *overview, struct situation *situa
 	};
 	if (overview->membership->problem[0])
 		situation->problem = overview->membership->problem;
-	situation->differences = overview->comparison->troubles;
+	situation->differences = overview->comparison->shown;
+	situation->dangers = overview->dangers->findings;
 	situation->agents = overview->agents->troubles;
 	situation->agents_answered = overview->agents->answered;
 	situation->redundancy = &overview->membership->redundancy;

@@ -6,7 +6,7 @@
 
 #include "agents.h"
 #include "alerts.h"
-#include "comparison.h"
+#include "dangers.h"
 #include "in_force.h"
 #include "membership.h"
 #include "resource_complaints.h"
@@ -24,6 +24,7 @@ struct overview {
 	const struct starts *starts;
 	const struct membership *membership;
 	const struct comparison *comparison;
+	const struct dangers *dangers;
 	const struct agents *agents;
 	const struct alerts *alerts;
 	const struct self_fencing *self_fencing;

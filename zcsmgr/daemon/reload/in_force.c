@@ -67,6 +67,13 @@ static void copy_path(const struct context *context, const char *suffix,
 		 suffix);
 }
 
+void in_force_path(const struct context *context, char path[CONFIG_PATH_SIZE])
+{
+	copy_path(context, "", path);
+	if (access(path, F_OK) != 0)
+		snprintf(path, CONFIG_PATH_SIZE, "%s", context->options.config_path);
+}
+
 /* Returns 0 or an error number. The file has the passwords of the fence agents. */
 static int write_private(const char *path, const struct file_version *version)
 {

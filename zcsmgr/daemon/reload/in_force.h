@@ -41,6 +41,9 @@ void in_force_read(const char *path, struct file_version *version);
 struct config *in_force_load(struct in_force *in_force, const char *node,
 			     struct config_error *error);
 
+/* The file with the configuration in force: its copy, or else zcsmgr.conf. Does not block. */
+void in_force_path(const struct context *context, char path[CONFIG_PATH_SIZE]);
+
 /* A reload has read this version of the file. Takes its text. */
 void in_force_staged(struct in_force *in_force, struct file_version *version);
 /* The staged configuration is in force now. */

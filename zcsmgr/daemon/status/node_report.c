@@ -17,6 +17,7 @@ enum { VERSION_PROTOCOL = 6 };
 #define KEY_CAN_FENCE	    "can_fence"
 #define KEY_ANSWERED	    "answered"
 #define KEY_STATE_DIRECTORY "state_directory"
+#define KEY_DANGERS	    "dangers"
 #define KEY_VOTE_DOUBTED    "vote_doubted"
 
 static json_t *own_version(const struct situation *situation)
@@ -86,6 +87,8 @@ json_t *node_report_build(const struct situation *situation)
 		json_object_set_new(report, fields[i].key, fields[i].own(situation));
 	json_object_set_new(report, KEY_VOTE_DOUBTED, json_boolean(situation->vote_doubted));
 	json_object_set_new(report, START_REPORT_KEY, start_report_build(situation));
+	if (json_array_size(situation->dangers) > 0)
+		json_object_set_new(report, KEY_DANGERS, json_deep_copy(situation->dangers));
 	return report;
 }
 
@@ -165,6 +168,17 @@ json_t *node_report_vote_line(const struct situation *situation, int service)
 		return NULL;
 	return situation_advise(situation_statement(situation, &reason, "%s", servers),
 				QUORUM_SERVER_FIX);
+}
+
+void node_report_add_dangers(const struct situation *situation, unsigned node, json_t *findings)
+{
+	const json_t *dangers =
+		situation->status->nodes[node].self
+			? situation->dangers
+			: json_object_get(complaints_report(situation, node), KEY_DANGERS);
+
+	json_each(one, dangers)
+		json_array_append(findings, one);
 }
 
 void node_report_show(const struct situation *situation, unsigned node, json_t *object)

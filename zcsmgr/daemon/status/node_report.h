@@ -8,6 +8,7 @@
  *            "answered": {NAME: the wall_time() of that test, for each of "can_fence"},
  *            "state_directory": why it is not writable, or "", "version": "0.2.0",
  *            "quorum_server": as in struct cluster_qdevice, "vote_doubted": BOOLEAN,
+ *            "dangers": its findings that can lose data, if there are any,
  *            "starts": as in start_report.h, if there are any}
  *
  * A report is sent in PEER_STATUS. Older daemons send none, which counts as "nothing is wrong".
@@ -35,6 +36,8 @@ double node_report_answer_time(const struct situation *situation, unsigned targe
 json_t *node_report_state_line(const struct situation *situation, unsigned node);
 /* The same; NULL: no node doubts the quorum device's vote. service: its index, or CORE_NONE. */
 json_t *node_report_vote_line(const struct situation *situation, int service);
+/* Appends the "dangers" of the node to the array. */
+void node_report_add_dangers(const struct situation *situation, unsigned node, json_t *findings);
 /* Adds the reported fields to the node's object in the status. An unknown value is null. */
 void node_report_show(const struct situation *situation, unsigned node, json_t *object);
 

@@ -46,11 +46,12 @@ struct situation {
 	/* When `copy-config --apply` last wrote its record of an unfinished change; 0: it has none.
 	 */
 	double unfinished_since;
-	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
+	/* The problems of the checks (comparison.h): [{"code", "text", "object"}]. A problem
 	   that one node has reported also has "node". One with a risk (risk.h) or a file has
 	   "stops_all_nodes" instead: whether no standby could run the service. One about a fence
 	   agent has "fences": the rest of its object after CHECK_FENCING. */
 	const json_t *differences;
+	const json_t *dangers; /* this node's findings of dangers.h; NULL: none */
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;

@@ -85,8 +85,11 @@ static enum outcome call_check(const struct task *task, char text[CALL_TEXT_SIZE
 	char path[PATH_MAX], piece[PIECE_SIZE + 1];
 	const char *const host[] = {path, "host", task->target, "", task->node, NULL};
 	const char *const comparison[] = {path, "--compare", NULL};
+	const char *const dangers[] = {path, "--dangers", task->target, NULL};
 	const struct program program = {
-		.argv = task->kind == TASK_HOST_CHECK ? host : comparison,
+		.argv = task->kind == TASK_HOST_CHECK ? host
+			: task->kind == TASK_DANGERS  ? dangers
+						      : comparison,
 		.input = task->input,
 		.timeout_ms = CHECK_HOST_MS,
 		.output = output,

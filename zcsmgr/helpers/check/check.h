@@ -37,6 +37,10 @@ int check_run(const char *config_path, const char *node, const char *socket, enu
    Returns CHECK_OK or CHECK_ERRORS. */
 int check_tell_host(const char *config_path, const char *node, FILE *out);
 
+/* Takes the REQUEST of findings.h. Returns its new DANGERS; NULL: the file is invalid, or lacks the
+   service. */
+json_t *check_dangers(const char *config_path, const json_t *request);
+
 /* Prints the findings about the data of a running Zimbra as JSON, as if its directory were on the
    replicated disk. Returns the exit code. */
 int check_plain_zimbra(const char *directory, FILE *out);

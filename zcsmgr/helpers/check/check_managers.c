@@ -14,6 +14,7 @@
 #include "cleanup.h"
 #include "host.h"
 #include "proc.h"
+#include "validate_inputs.h"
 
 #define STOP_ADVICE "Stop and disable that cluster manager"
 
@@ -116,6 +117,8 @@ static void check_manager(struct check *check, const struct manager *manager, bo
 	bool known = glob(manager->files, GLOB_BRACE, NULL, &files) == 0;
 	char fix[PATH_MAX];
 
+	for (size_t i = 0; known && i < files.gl_pathc; i++)
+		validate_inputs_add("%s", files.gl_pathv[i]);
 	snprintf(fix, sizeof(fix), runs_now ? "%s" : "Run `%s`",
 		 runs_now ? manager->advice : disable);
 	for (size_t i = 0; known && !found && i < files.gl_pathc; i++)
@@ -141,6 +144,8 @@ void check_managers(struct check *check)
 		bool runs_now = runs(managers[i].process);
 		char disable[128];
 
+		validate_inputs_add_unit(managers[i].unit);
+		validate_inputs_add("/run/%s.pid", managers[i].process);
 		if (boot_unit_find(managers[i].unit, disable, sizeof(disable)) || runs_now)
 			check_manager(check, &managers[i], runs_now, disable);
 	}

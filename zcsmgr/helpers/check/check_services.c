@@ -5,6 +5,7 @@
 
 #include "check_subjects.h"
 #include "clocks.h"
+#include "driver_dangers.h"
 #include "findings.h"
 #include "health_checks.h"
 #include "host_same_files.h"
@@ -77,10 +78,11 @@ static void validate(int fd, void *data)
 	validate_with(fd, data, driver_validate);
 }
 
-/* Calls the function in a child, with a struct driver_context for the resource. */
-static void run_driver(struct check *check, const struct service_config *service, int index,
-		       void (*run)(int fd, void *context), uint32_t timeout_ms,
-		       char object[OBJECT_SIZE])
+/* Calls the function in a child, with a struct driver_context for the resource. Returns as
+   check_child_run(). */
+static int run_driver(struct check *check, const struct service_config *service, int index,
+		      void (*run)(int fd, void *context), uint32_t timeout_ms,
+		      char object[OBJECT_SIZE])
 {
 	struct driver_context context = {
 		.node = check->node,
@@ -94,7 +96,7 @@ static void run_driver(struct check *check, const struct service_config *service
 	};
 
 	snprintf(object, OBJECT_SIZE, "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, run, &context, timeout_ms + REPORT_MS);
+	return check_child_run(check, object, run, &context, timeout_ms + REPORT_MS);
 }
 
 void check_service_resource(struct check *check, const struct service_config *service, int index)
@@ -111,6 +113,23 @@ void check_service_resource(struct check *check, const struct service_config *se
 				 "above 0, or add 'checks'");
 	if (json_array_size(check->findings) == before)
 		check_report_add(check, FINDING_OK, object, "no problems found");
+}
+
+/* Runs in the child. data is a struct driver_context. */
+static void validate_dangers(int fd, void *data)
+{
+	validate_with(fd, data, driver_validate_dangers);
+}
+
+/* The last finding of a child that hangs or crashes is about that, and not about the resource. */
+void check_service_dangers(struct check *check, const struct service_config *service, int index)
+{
+	char object[OBJECT_SIZE];
+
+	if (run_driver(check, service, index, validate_dangers, VALIDATE_MS, object) >= 0)
+		return;
+	json_array_remove(check->findings, json_array_size(check->findings) - 1);
+	check_report_cause(check, FINDING_OK, RISK_NONE, CHECK_CAUSE_UNREADABLE, object, "");
 }
 
 /* Runs in the child. data is a struct driver_context. */

@@ -13,6 +13,11 @@ void check_all(struct check *check);
 
 void check_services(struct check *check);
 void check_service_resource(struct check *check, const struct service_config *service, int index);
+/* The same for driver_dangers.h. A child has only findings to report with, so its inputs
+   (validate_inputs.h) are passed checks with one of these causes. */
+void check_service_dangers(struct check *check, const struct service_config *service, int index);
+#define CHECK_CAUSE_INPUT      "input"
+#define CHECK_CAUSE_UNREADABLE "unreadable"
 /* Runs the monitor and the health checks of a resource once. The resource must be up here. */
 void check_service_health(struct check *check, const struct service_config *service, int index);
 /* The preflight check of the active node, for that resource and those above it. */
@@ -133,6 +138,9 @@ void check_child_report(int fd, enum finding finding, const char *format, ...)
 /* The same with a risk and a cause, as in driver_report_cause(). */
 void check_child_report_cause(int fd, enum finding finding, enum risk risk, const char *cause,
 			      const char *format, ...) __attribute__((format(printf, 5, 6)));
+
+/* Adds a pattern of validate_inputs.h to the "inputs" of findings.h. */
+void check_inputs_add(json_t *inputs, const char *pattern);
 
 /* The failover mode that the daemon would use, as the core itself computes it. two_node: whether
    that is in effect in Corosync. */

@@ -9,6 +9,7 @@
 #include "drbd_near.h"
 #include "field.h"
 #include "program.h"
+#include "validate_inputs.h"
 #include "verification.h"
 
 enum { QUERY_MS = 10 * 1000, EVENTS_SIZE = 32 * 1024 };
@@ -80,6 +81,7 @@ void check_service_verification(struct check *check, const struct service_config
 {
 	json_auto_t *record = verification_read(VERIFICATION_DIRECTORY, service->name);
 
+	validate_inputs_add(VERIFICATION_DIRECTORY "/%s.json", service->name);
 	if (!field_is(record, "result", "different") || !config_has_node(service, check->node))
 		return;
 	if (!is_resynced(service, check->node))

@@ -2,6 +2,7 @@
 /*
  * zcsmgr-check text|brief|json|host CONFIG SOCKET [NODE]
  * zcsmgr-check --compare <REPORTS or PUBLISHED
+ * zcsmgr-check --dangers CONFIG <REQUEST
  * zcsmgr-check --zimbra DIRECTORY
  * zcsmgr-check --query SUBJECT ARGUMENT...
  *
@@ -19,13 +20,27 @@
 #include "snapshot_runs.h"
 
 /* Messages of libraries and tools must not get into the answer. */
-static int print_host(const char *config_path, const char *node)
+static void silence_errors(void)
 {
 	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
 
 	if (null >= 0)
 		dup2(null, STDERR_FILENO);
+}
+
+static int print_host(const char *config_path, const char *node)
+{
+	silence_errors();
 	return check_tell_host(config_path, node, stdout);
+}
+
+static int print_dangers(const char *config_path)
+{
+	json_auto_t *request = json_loadf(stdin, 0, NULL), *dangers = NULL;
+
+	silence_errors();
+	dangers = check_dangers(config_path, request);
+	return json_dumpf(dangers, stdout, JSON_COMPACT | JSON_ENSURE_ASCII) == 0 ? 0 : 1;
 }
 
 static int print_comparison(void)
@@ -50,6 +65,8 @@ int main(int argc, char **argv)
 {
 	if (argc == 2 && strcmp(argv[1], "--compare") == 0)
 		return print_comparison();
+	if (argc == 3 && strcmp(argv[1], "--dangers") == 0)
+		return print_dangers(argv[2]);
 	if (argc == 3 && strcmp(argv[1], "--zimbra") == 0)
 		return check_plain_zimbra(argv[2], stdout);
 	if (argc >= 2 && strcmp(argv[1], "--query") == 0)

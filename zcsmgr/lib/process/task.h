@@ -34,6 +34,7 @@ enum task_kind {
 	/* These run zcsmgr-check, and report its output in pieces, as lines. */
 	TASK_HOST_CHECK, /* checks this host against the configuration file `target` */
 	TASK_COMPARISON, /* evaluates the reports of all nodes in `input` */
+	TASK_DANGERS,	 /* runs the REQUEST in `input` (findings.h) with the file `target` */
 };
 
 /* An operation on a resource. The fields are those of driver.h. */

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "validate_inputs.h"
+
 /* The name of the first file that matches; "" if there is none. */
 static void find(const char *pattern, char *name, size_t size)
 {
@@ -68,6 +70,10 @@ static bool find_script(const char *unit, char *command, size_t size)
 
 bool boot_unit_find(const char *unit, char *command, size_t size)
 {
+	validate_inputs_add("/etc/systemd/system/*");
+	validate_inputs_add("/etc/systemd/system/*.*/*");
+	validate_inputs_add("/etc/rc[2-5].d/S*");
+	validate_inputs_add("/etc/rc.d/rc[2-5].d/S*");
 	command[0] = '\0';
 	return !is_masked(unit) &&
 	       (find_unit(unit, command, size) || find_script(unit, command, size));

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Dovecot and Postfix. Their tools run as root, like the servers that read the same files. */
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "cleanup.h"
 #include "data_path.h"
 #include "durability_server.h"
 #include "proc.h"
 #include "text.h"
+#include "validate_inputs.h"
 
 /* ---- Dovecot -------------------------------------------------------------------------------- */
 
@@ -22,6 +25,38 @@ static const char *dovecot_config(const struct durability_server *server, char *
 	return durability_option(server, "config_file", NULL);
 }
 
+enum { DOVECOT_FILES = 256 }; /* also ends a loop of includes */
+
+/* Names the patterns of the file's `!include` and `!include_try` lines as inputs, and appends their
+   matches to files. A relative pattern starts at the file's directory. */
+static void add_includes(const char *path, glob_t *files)
+{
+	auto_fclose FILE *file = fopen(path, "re");
+	char line[PATH_MAX], name[1024], pattern[PATH_MAX];
+
+	while (file && fgets(line, sizeof(line), file)) {
+		if (sscanf(line, " !inc%*s %1023s", name) != 1)
+			continue;
+		snprintf(pattern, sizeof(pattern), "%.*s%s",
+			 name[0] == '/' ? 0 : (int)(basename(path) - path), path, name);
+		validate_inputs_add("%s", pattern);
+		glob(pattern, GLOB_APPEND, NULL, files);
+	}
+}
+
+/* doveconf does not say which files it has read. */
+static void add_dovecot_inputs(const char *config)
+{
+	glob_t files = {0};
+
+	glob(config, GLOB_NOCHECK, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc && i < DOVECOT_FILES; i++) {
+		validate_inputs_add("%s", files.gl_pathv[i]); /* it may be a symbolic link */
+		add_includes(files.gl_pathv[i], &files);
+	}
+	globfree(&files);
+}
+
 /* The files are read on a standby, too: they are its own, and apply after a failover. */
 void durability_check_dovecot(struct durability_server *server)
 {
@@ -30,6 +65,7 @@ void durability_check_dovecot(struct durability_server *server)
 	const char *const argv[] = {"doveconf", "-n", config ? "-c" : NULL, config, NULL};
 	bool syncs = true;
 
+	add_dovecot_inputs(config ? config : "/etc/dovecot/dovecot.conf");
 	lines = durability_ask(server, NULL, argv, "Make `doveconf -n` work");
 	if (!lines)
 		return;
@@ -110,6 +146,7 @@ void durability_check_postfix(struct durability_server *server)
 
 	if (!server->has_disks)
 		return;
+	validate_inputs_add("%s/main.cf", config ? config : "/etc/postfix*");
 	if (at)
 		snprintf(instance, sizeof(instance), "%.*s", (int)(strrchr(at, '.') - at - 1),
 			 at + 1);

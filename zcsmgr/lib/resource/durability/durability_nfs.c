@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "durability_server.h"
+#include "validate_inputs.h"
 
 static void report_async(const struct durability_server *server, const char *path, const char *fix)
 {
@@ -43,6 +44,7 @@ void durability_check_nfs_server(struct durability_server *server)
 	char *lines = NULL;
 	bool syncs = true, is_replicated = true;
 
+	validate_inputs_add("/var/lib/nfs/etab"); /* what is exported now */
 	if (server->is_started)
 		lines = durability_ask(server, NULL, argv, "Make `exportfs -s` work");
 	if (!lines)

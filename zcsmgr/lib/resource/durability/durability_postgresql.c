@@ -9,6 +9,7 @@
 
 #include "durability_server.h"
 #include "proc.h"
+#include "validate_inputs.h"
 
 /* The lines of postmaster.pid. */
 enum { PID, DIRECTORY, START_TIME, PORT, SOCKET_DIRECTORY, ADDRESS, MEMORY_KEY, STATUS, LINES };
@@ -17,7 +18,9 @@ enum { PID, DIRECTORY, START_TIME, PORT, SOCKET_DIRECTORY, ADDRESS, MEMORY_KEY, 
 #define IS_OFF " ~* '^(off?|f(a(l(se?)?)?)?|no?|0)$'" /* every spelling that PostgreSQL takes */
 
 /*
- * Each row is "off", a setting, where it is set, and the fix; or "data", a name and a path.
+ * Each row is "off", a setting, where it is set, and the fix; "data", a name and a path; or
+ * "file" and a pattern of files that have settings. The settings of roles reach their file only
+ * with the next checkpoint.
  *
  * The files count besides the running server: they apply from the next start, and a setting for our
  * own role or database would hide the server's. ALTER SYSTEM overrides all other files, and is
@@ -48,7 +51,15 @@ static const char query[] =
 	" FROM roles WHERE name IN " NAMES " AND setting" IS_OFF
 	"UNION ALL SELECT 'data', 'PostgreSQL''s tablespace ' || spcname,"
 	"  pg_tablespace_location(oid), '' FROM pg_tablespace"
-	" WHERE pg_tablespace_location(oid) LIKE '/%'";
+	" WHERE pg_tablespace_location(oid) LIKE '/%'"
+	"UNION ALL SELECT DISTINCT 'file', unnest(ARRAY[path, regexp_replace(path, '[^/]*$', "
+	"'*.conf'),"
+	"   regexp_replace(path, '[^/]*$', 'conf.d/*.conf')]), '', ''"
+	" FROM (SELECT sourcefile FROM pg_file_settings WHERE sourcefile IS NOT NULL"
+	"   UNION SELECT current_setting('config_file')) AS sources (path)"
+	"UNION ALL SELECT 'file', current_setting('data_directory') || '/' || name, '', ''"
+	" FROM unnest(ARRAY['postgresql.auto.conf', 'pg_tblspc/*',"
+	"   pg_relation_filepath('pg_db_role_setting')]) AS name";
 
 struct postmaster {
 	const struct passwd *user;
@@ -95,6 +106,8 @@ static bool find_postmaster(const struct durability_server *server, struct postm
 	}
 	if (!found->user)
 		return false;
+	if (!server->unit)
+		validate_inputs_add("%s", path);
 	text = durability_ask(server, found->user, (const char *[]){"cat", "--", path, NULL},
 			      server->unit ? "Restart the service" : NULL);
 	if (!text)
@@ -158,6 +171,8 @@ static bool check_row(const struct durability_server *server, char *row)
 
 	if (fix && strcmp(kind, "data") == 0)
 		durability_check_data(server, name, place);
+	if (fix && strcmp(kind, "file") == 0)
+		validate_inputs_add("%s", name);
 	if (!fix || strcmp(kind, "off") != 0)
 		return true;
 	driver_report_risk(server->report, FINDING_ERROR, RISK_DURABILITY,

@@ -12,6 +12,7 @@
 #include "data_path.h"
 #include "program.h"
 #include "text.h"
+#include "validate_inputs.h"
 
 enum {
 	ANSWER_MS = 10 * 1000,
@@ -86,8 +87,10 @@ char *durability_ask(const struct durability_server *server, const struct passwd
 
 	if (code == 0 && strlen(output) < sizeof(output) - 1)
 		return output;
-	if (fix && server->is_started)
-		report_unanswered(server, argv[0], code, output, fix);
+	if (!fix || !server->is_started)
+		return NULL;
+	validate_inputs_unreadable();
+	report_unanswered(server, argv[0], code, output, fix);
 	return NULL;
 }
 

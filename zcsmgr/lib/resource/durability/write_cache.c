@@ -10,6 +10,7 @@
 
 #include "proc.h"
 #include "text.h"
+#include "validate_inputs.h"
 
 enum { LAYERS = 8 };
 
@@ -27,6 +28,8 @@ static bool is_volatile_disk(const char *folder)
 	if (is_stacked)
 		return false;
 	/* A partition has no queue of its own. */
+	validate_inputs_add("%s/queue/write_cache", folder);
+	validate_inputs_add("%s/../queue/write_cache", folder);
 	return (proc_kernel_line(mode, sizeof(mode), "%s/queue/write_cache", folder) ||
 		proc_kernel_line(mode, sizeof(mode), "%s/../queue/write_cache", folder)) &&
 	       strcmp(mode, "write back") == 0;

@@ -8,6 +8,8 @@
 #include "filesystem_sysfs.h"
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report);
+/* For driver_dangers.h. */
+void filesystem_validate_dangers(struct driver_context *context, struct driver_report *report);
 /* Checks the mount options. zimbra: also check that Zimbra can run from the file system. */
 void filesystem_validate_options(const struct filesystem_config *config, bool zimbra,
 				 struct driver_report *report);

@@ -12,6 +12,7 @@
 #include "filesystem.h"
 #include "filesystem_shared.h"
 #include "text.h"
+#include "validate_inputs.h"
 
 static bool is_empty(const char *path)
 {
@@ -225,6 +226,7 @@ static void check_fstab(const struct driver_context *context, const char *resolv
 	struct libmnt_table *table = mnt_new_table();
 	struct libmnt_fs *fs;
 
+	validate_inputs_add("%s", mnt_get_fstab_path());
 	if (table && iterator && mnt_table_parse_fstab(table, NULL) == 0)
 		while (mnt_table_next_fs(table, iterator, &fs) == 0)
 			check_line(context, resolved, fs, report);
@@ -276,4 +278,16 @@ void filesystem_validate(struct driver_context *context, struct driver_report *r
 		filesystem_validate_subvolume(config, report);
 	check_boot(context, &state, report);
 	driver_report(report, FINDING_OK, "%s on %s checked", config->device, config->directory);
+}
+
+void filesystem_validate_dangers(struct driver_context *context, struct driver_report *report)
+{
+	struct filesystem_state state;
+
+	if (filesystem_find(context, &state) != 0) {
+		validate_inputs_unreadable();
+		return;
+	}
+	filesystem_validate_durability(&context->resource->filesystem, &state, report);
+	check_boot(context, &state, report);
 }

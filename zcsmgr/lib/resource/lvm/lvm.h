@@ -55,5 +55,6 @@ unsigned lvm_missing(const struct lvm_group *group, unsigned *total);
 void lvm_system_id(const struct driver_context *context, char *value, size_t size);
 
 void lvm_validate(struct driver_context *context, struct driver_report *report);
+void lvm_validate_dangers(struct driver_context *context, struct driver_report *report);
 
 #endif

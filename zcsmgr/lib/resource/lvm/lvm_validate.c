@@ -2,12 +2,14 @@
 /* `check` for a volume group: whether it can be activated here, and whether anything but zcsmgr
    activates it. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cleanup.h"
 #include "lvm.h"
 #include "lvm_filter.h"
 #include "program.h"
+#include "validate_inputs.h"
 
 /* ---- lvm.conf ------------------------------------------------------------------------------- */
 
@@ -194,8 +196,10 @@ static void check_backing_devices(const struct lvm_group *group, struct driver_r
 	bool twice;
 
 	snprintf(selection, sizeof(selection), "vg_name=%s", group->name);
-	if (lvm_scan(group, argv, output) != 0)
+	if (lvm_scan(group, argv, output) != 0) {
+		validate_inputs_unreadable();
 		return;
+	}
 	twice = strstr(output, "prefers device /dev/drbd") != NULL;
 	while ((line = strsep(&rest, "\n")) != NULL) {
 		line += strspn(line, " ");
@@ -282,4 +286,25 @@ void lvm_validate(struct driver_context *context, struct driver_report *report)
 			      "make it a local volume group, as lvmlockd(8) describes",
 			      group.name, lock);
 	driver_report(report, FINDING_OK, "volume group %s checked", group.name);
+}
+
+/* LVM saves a copy of a group's metadata on the node that has changed it. */
+void lvm_validate_dangers(struct driver_context *context, struct driver_report *report)
+{
+	const char *directory = getenv("LVM_SYSTEM_DIR") ?: "/etc/lvm";
+	struct lvm_group group;
+	char name[CONFIG_NAME_SIZE];
+
+	lvm_group_init(&group, context);
+	validate_inputs_add("%s/*.conf", directory);
+	validate_inputs_add("%s/devices/*.devices", directory);
+	validate_inputs_add("%s/backup/%s", directory, group.name);
+	if (group.drbd) {
+		check_search(&group, report);
+		check_backing_devices(&group, report);
+	} else if (lvm_field(&group, "vg_name", name, sizeof(name))) {
+		check_activation(&group, check_owner(&group, report), report);
+	} else {
+		validate_inputs_unreadable();
+	}
 }

@@ -73,6 +73,7 @@ void systemd_unit_explain(struct systemd_bus *bus, const struct systemd_unit *un
 			  struct driver_context *context);
 
 void systemd_validate(struct driver_context *context, struct driver_report *report);
+void systemd_validate_dangers(struct driver_context *context, struct driver_report *report);
 enum verdict systemd_monitor(struct driver_context *context);
 void systemd_watch(struct driver_context *context);
 void systemd_watch_leftover(struct driver_context *context);

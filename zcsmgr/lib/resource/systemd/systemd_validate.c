@@ -12,6 +12,7 @@
 #include "systemd_order.h"
 #include "systemd_unit.h"
 #include "systemd_walk.h"
+#include "validate_inputs.h"
 
 #define LINKS "/etc/systemd/system/"
 
@@ -298,10 +299,13 @@ static void check_durability(struct check *check, const struct systemd_unit *uni
 
 	if (!durability_knows_unit(unit->name))
 		return;
+	validate_inputs_add_unit(unit->name);
 	if (unit->state == SYSTEMD_UP)
 		reply = systemd_bus_get(&check->bus, unit->name, SYSTEMD_SERVICE, "MainPID", "u");
 	if (reply)
 		sd_bus_message_read(reply, "u", &pid);
+	else if (unit->state != SYSTEMD_DOWN)
+		validate_inputs_unreadable();
 	if (unit->state == SYSTEMD_UP && !reply)
 		driver_report_risk(check->report, FINDING_WARNING, RISK_DURABILITY,
 				   "the durability of %s could not be checked. systemd does not "
@@ -363,5 +367,23 @@ void systemd_validate(struct driver_context *context, struct driver_report *repo
 			      "systemd does not respond: %s; check that dbus is installed and "
 			      "running: `systemctl status dbus`",
 			      check.bus.error);
+	systemd_bus_close(&check.bus);
+}
+
+void systemd_validate_dangers(struct driver_context *context, struct driver_report *report)
+{
+	struct check check = begin(context, report);
+
+	if (systemd_unit_query(&check.bus, context->resource->systemd.unit, &check.units) == 0) {
+		array_each(unit, check.units.of, check.units.count)
+			check_starters(&check, unit);
+		check_other_services(&check);
+		array_each(unit, check.units.of, check.units.count)
+			check_durability(&check, unit);
+	} else {
+		validate_inputs_unreadable();
+	}
+	if (check.bus.unreachable)
+		validate_inputs_unreadable();
 	systemd_bus_close(&check.bus);
 }
