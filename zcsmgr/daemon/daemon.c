@@ -33,6 +33,7 @@ static void take_settings(struct daemon *daemon)
 		snprintf(settings->nodes[i].name, sizeof(settings->nodes[i].name), "%s",
 			 info->nodes[i].name);
 	}
+	settings->doubted = quorum_settings_doubted(&daemon->quorum_settings);
 }
 
 /* Rereads the configuration, now that this node's name is known. On failure, returns NULL and fills
@@ -142,7 +143,7 @@ static void receive_status(struct daemon *daemon, uint32_t sender, const struct 
 {
 	const struct core_event tick = {.type = CORE_TICK};
 
-	quorum_server_receive(&daemon->quorum_server, sender, status->report);
+	membership_receive_report(&daemon->membership, sender, status->report);
 	if (sender == daemon->context.settings.nodeid ||
 	    !complaints_take(&daemon->complaints, sender, status))
 		return;
@@ -229,6 +230,10 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 {
 	daemon->quorum_server.context = context;
 	daemon->quorum_server.info = &daemon->membership.info;
+	daemon->quorum_settings.context = context;
+	daemon->quorum_settings.info = &daemon->membership.info;
+	daemon->quorum_settings.client = &daemon->quorum_server.client;
+	daemon->membership.quorum_settings = &daemon->quorum_settings;
 	daemon->membership.context = context;
 	daemon->membership.quorum_server = &daemon->quorum_server;
 	daemon->in_force.context = context;
@@ -423,6 +428,7 @@ void daemon_close(struct daemon *daemon)
 	daemon->context.left = true;
 	membership_close(&daemon->membership);
 	quorum_server_forget_reports(&daemon->quorum_server);
+	quorum_settings_close(&daemon->quorum_settings);
 	in_force_close(&daemon->in_force, daemon->lifecycle.hands_over);
 	lifecycle_close(&daemon->lifecycle);
 	problems_close(&daemon->problems);

@@ -38,6 +38,7 @@ struct daemon {
 
 	/* Once wired, each part is changed only by the file of its name. */
 	struct quorum_server quorum_server;
+	struct quorum_settings quorum_settings;
 	struct membership membership;
 	struct in_force in_force;
 	struct fence_memory fence_memory;

@@ -162,6 +162,13 @@ static void qdevice_changed(void *data, const struct cluster_qdevice *client)
 	tell("qdevice", json_pack("{s:s}", "server", client->server));
 }
 
+/* The tests of the daemon cover this. */
+static void counting_changed(void *data, const struct cluster_quorum *quorum)
+{
+	(void)data;
+	(void)quorum;
+}
+
 static const struct cluster_callbacks callbacks = {
 	.connected = connected,
 	.disconnected = disconnected,
@@ -170,6 +177,7 @@ static const struct cluster_callbacks callbacks = {
 	.quorum = quorum_changed,
 	.message = message_came,
 	.reloaded = reloaded,
+	.counting = counting_changed,
 	.qdevice = qdevice_changed,
 	.redundancy = redundancy_changed,
 };

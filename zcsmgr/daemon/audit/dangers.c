@@ -294,6 +294,8 @@ void dangers_follow(struct dangers *dangers, const struct situation *situation)
 	follow_services(dangers, situation);
 	for (unsigned i = 0; i < situation->status->node_count; i++)
 		node_report_add_dangers(situation, i, all);
+	json_each(one, situation->quorum_differences)
+		json_array_append(all, one);
 	comparison_show_dangers(dangers->comparison, all);
 }
 

@@ -7,8 +7,8 @@
  * stopped here. They never run while it starts or stops on any node. An idle node forks nothing,
  * except while an error is shown: a fix such as a server's reload changes no file.
  *
- * Each node sends its findings in its report (node_report.h), so every status shows them.
- * docs/dev/check-errors.md lists them.
+ * Each node sends its findings in its report (node_report.h), so every status shows them, beside
+ * those of quorum_settings.h. docs/dev/check-errors.md lists them.
  */
 #ifndef ZCSMGR_DANGERS_H
 #define ZCSMGR_DANGERS_H

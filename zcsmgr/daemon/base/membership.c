@@ -24,6 +24,75 @@ void membership_set_problem(struct membership *membership, const char *problem)
 	console_changed(membership->context->console);
 }
 
+/* ---- quorum --------------------------------------------------------------------------------- */
+
+/* The set of the nodes in the ring, as in quorum_settings.h. */
+static uint32_t nodes_in_ring(const struct membership *membership)
+{
+	const struct core_settings *settings = &membership->context->settings;
+	uint32_t nodes = 0;
+
+	for (unsigned i = 0; i < settings->node_count; i++)
+		if (membership_has(membership, settings->nodes[i].nodeid))
+			nodes |= 1U << i;
+	return nodes;
+}
+
+static uint32_t nodes_in_group(const struct membership *membership)
+{
+	uint32_t nodes = 0;
+
+	array_each(member, membership->in_group, membership->group.members.member_count) {
+		int index = context_node_index(membership->context, member->nodeid);
+
+		if (index != CORE_NONE)
+			nodes |= 1U << index;
+	}
+	return nodes;
+}
+
+static bool has_quorum(const struct membership *membership)
+{
+	return membership->quorate &&
+	       quorum_settings_counts(membership->quorum_settings, nodes_in_ring(membership),
+				      membership->needs_device) &&
+	       (!membership->needs_device || quorum_server_counts(membership->quorum_server));
+}
+
+/* Corosync's quorum may stay the same while the vote ceases to count, or counts again. */
+static void review_quorum(struct membership *membership)
+{
+	struct core_event *event = &membership->quorum;
+
+	if (event->type != CORE_QUORUM || event->quorum.quorate == has_quorum(membership))
+		return;
+	event->quorum.quorate = !event->quorum.quorate;
+	context_step(membership->context, event, NULL);
+}
+
+/* Passes the doubted nodes and their effect on quorum to the core, and reports this node's faults.
+ */
+static void review_settings(struct membership *membership)
+{
+	const struct context *context = membership->context;
+
+	if (!context->core)
+		return;
+	quorum_settings_review(membership->quorum_settings, nodes_in_group(membership));
+	if (quorum_settings_doubted(membership->quorum_settings) != context->settings.doubted)
+		membership->hooks->node_list_changed(context->daemon);
+	review_quorum(membership);
+	context->publish(context->daemon);
+}
+
+void membership_receive_report(struct membership *membership, uint32_t sender, const json_t *report)
+{
+	quorum_server_receive(membership->quorum_server, sender, report);
+	quorum_settings_receive(membership->quorum_settings, sender, report,
+				nodes_in_group(membership));
+	review_settings(membership);
+}
+
 /* ---- creating the core ---------------------------------------------------------------------- */
 
 static void report_connected(const struct context *context)
@@ -44,6 +113,7 @@ static void replay_notifications(struct membership *membership)
 	context_step(membership->context, &membership->group, NULL);
 	context_step(membership->context, &membership->ring, NULL);
 	context_step(membership->context, &membership->quorum, NULL);
+	review_settings(membership);
 }
 
 static void try_create_core(void *data)
@@ -57,25 +127,6 @@ static void try_create_core(void *data)
 	else if (!membership->retry.handle)
 		timer_arm(membership->context->loop, QB_LOOP_LOW, &membership->retry, RETRY_MS,
 			  try_create_core, membership);
-}
-
-/* ---- quorum --------------------------------------------------------------------------------- */
-
-static bool has_quorum(const struct membership *membership)
-{
-	return membership->quorate &&
-	       (!membership->needs_device || quorum_server_counts(membership->quorum_server));
-}
-
-/* Corosync's quorum may stay the same while the vote ceases to count, or counts again. */
-static void review_quorum(struct membership *membership)
-{
-	struct core_event *event = &membership->quorum;
-
-	if (event->type != CORE_QUORUM || event->quorum.quorate == has_quorum(membership))
-		return;
-	event->quorum.quorate = !event->quorum.quorate;
-	context_step(membership->context, event, NULL);
 }
 
 /* ---- callbacks ------------------------------------------------------------------------------ */
@@ -96,6 +147,7 @@ static void take_info(struct membership *membership, const struct cluster_info *
 	membership_check_nodes(membership);
 	membership->hooks->node_list_changed(membership->context->daemon);
 	quorum_server_compare(membership->quorum_server);
+	review_settings(membership);
 }
 
 static void on_connected(void *data, const struct cluster_info *info)
@@ -244,6 +296,14 @@ static void on_redundancy(void *data, const struct cluster_redundancy *redundanc
 		membership->context->publish(membership->context->daemon);
 }
 
+static void on_counting(void *data, const struct cluster_quorum *quorum)
+{
+	struct membership *membership = data;
+
+	quorum_settings_observe(membership->quorum_settings, quorum);
+	review_settings(membership);
+}
+
 static void on_qdevice(void *data, const struct cluster_qdevice *client)
 {
 	struct membership *membership = data;
@@ -257,7 +317,7 @@ static void on_qdevice(void *data, const struct cluster_qdevice *client)
 	times = quorum_server_times(membership->quorum_server);
 	if (times.device_ms != settings->device_ms || times.sync_ms != settings->sync_ms)
 		membership->hooks->node_list_changed(membership->context->daemon);
-	membership->context->publish(membership->context->daemon);
+	review_settings(membership);
 }
 
 const struct cluster_callbacks membership_callbacks = {
@@ -269,6 +329,7 @@ const struct cluster_callbacks membership_callbacks = {
 	.message = on_message,
 	.reloaded = on_reloaded,
 	.redundancy = on_redundancy,
+	.counting = on_counting,
 	.qdevice = on_qdevice,
 };
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Passes Corosync's notifications on to the core. Quorum that rests on the quorum device is passed
- * on only while its vote counts (quorum_server.h).
+ * on only while its vote counts (quorum_server.h). Nor is quorum passed on that unsafe settings
+ * give this node without its peer's knowledge (quorum_settings.h).
  *
  * The core is created only when Corosync has identified this node, and its node list matches the
  * configuration. Until then the latest notifications are kept here, and replayed to the new core:
@@ -11,12 +12,13 @@
 #define ZCSMGR_MEMBERSHIP_H
 
 #include "quorum_server.h"
+#include "quorum_settings.h"
 
 enum { MEMBERSHIP_GROUP = 64 }; /* members of the group: there may be more than nodes */
 
 struct membership_hooks {
 	bool (*create_core)(struct daemon *);	    /* false: called again in a few seconds */
-	void (*node_list_changed)(struct daemon *); /* or the times; only with a core */
+	void (*node_list_changed)(struct daemon *); /* or the times or doubts; only with a core */
 	void (*joined)(struct daemon *);
 	void (*message)(struct daemon *, uint32_t sender, const struct peer_message *);
 };
@@ -25,6 +27,7 @@ struct membership {
 	const struct context *context;
 	const struct membership_hooks *hooks;
 	struct quorum_server *quorum_server;
+	struct quorum_settings *quorum_settings;
 	struct cluster_info info;
 	struct cluster_redundancy redundancy;
 	/* The latest notification of each kind, for a core that is created later; a tick if there
@@ -45,6 +48,9 @@ void membership_set_problem(struct membership *membership, const char *problem);
 /* Compares the configuration with Corosync's node list, after either has changed. Once the core
  * exists, a mismatch is reported but stops nothing. */
 void membership_check_nodes(struct membership *membership);
+/* Call for each delivered report (node_report.h), including this node's own. */
+void membership_receive_report(struct membership *membership, uint32_t sender,
+			       const json_t *report);
 /* Whether the node is in Corosync's ring. */
 bool membership_has(const struct membership *membership, uint32_t nodeid);
 /* Time since the node's last message; 0: there was none. */

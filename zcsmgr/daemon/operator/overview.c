@@ -73,6 +73,9 @@ void overview_situation(const struct overview *overview, struct situation *situa
 	situation->agents_answered = overview->agents->answered;
 	situation->redundancy = &overview->membership->redundancy;
 	situation->quorum_server = overview->membership->quorum_server->client.server;
+	situation->premises = overview->membership->quorum_settings->settings;
+	situation->quorum_faults = overview->membership->quorum_settings->faults;
+	situation->quorum_differences = overview->membership->quorum_settings->differences;
 	situation->vote_doubted = quorum_server_is_doubted(overview->membership->quorum_server);
 }
 

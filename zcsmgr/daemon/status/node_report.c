@@ -63,6 +63,13 @@ bool node_report_fencing_failed(const struct situation *situation, unsigned targ
 	       (situation->agents_answered ? situation->agents_answered[target] : 0);
 }
 
+/* The value is shared: its owner replaces it, and never changes it. */
+static void add_unless_empty(json_t *report, const char *key, const json_t *value)
+{
+	if (json_array_size(value) + json_object_size(value) > 0)
+		json_object_set(report, key, (json_t *)value);
+}
+
 json_t *node_report_build(const struct situation *situation)
 {
 	json_t *failing = json_array(), *answering = json_array(), *times = json_object(), *report;
@@ -87,8 +94,9 @@ json_t *node_report_build(const struct situation *situation)
 		json_object_set_new(report, fields[i].key, fields[i].own(situation));
 	json_object_set_new(report, KEY_VOTE_DOUBTED, json_boolean(situation->vote_doubted));
 	json_object_set_new(report, START_REPORT_KEY, start_report_build(situation));
-	if (json_array_size(situation->dangers) > 0)
-		json_object_set_new(report, KEY_DANGERS, json_deep_copy(situation->dangers));
+	add_unless_empty(report, KEY_DANGERS, situation->dangers);
+	add_unless_empty(report, NODE_REPORT_QUORUM_FAULTS, situation->quorum_faults);
+	add_unless_empty(report, NODE_REPORT_PREMISES, situation->premises);
 	return report;
 }
 
@@ -172,11 +180,14 @@ json_t *node_report_vote_line(const struct situation *situation, int service)
 
 void node_report_add_dangers(const struct situation *situation, unsigned node, json_t *findings)
 {
-	const json_t *dangers =
-		situation->status->nodes[node].self
-			? situation->dangers
-			: json_object_get(complaints_report(situation, node), KEY_DANGERS);
+	const json_t *report = complaints_report(situation, node);
+	bool self = situation->status->nodes[node].self;
+	const json_t *faults = self ? situation->quorum_faults
+				    : json_object_get(report, NODE_REPORT_QUORUM_FAULTS);
+	const json_t *dangers = self ? situation->dangers : json_object_get(report, KEY_DANGERS);
 
+	json_each(one, faults)
+		json_array_append(findings, one);
 	json_each(one, dangers)
 		json_array_append(findings, one);
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Facts that decide a failover and that only one node can observe: whether that node can fence the
- * others, whether it can write its state, and its quorum server. With them goes its version. The
- * core uses none.
+ * others, whether it can write its state, and its quorum server. With them goes its version.
  *
  *   REPORT: {"cannot_fence": [NODEID, ...], "can_fence": those whose agents all answered,
  *            "answered": {NAME: the wall_time() of that test, for each of "can_fence"},
  *            "state_directory": why it is not writable, or "", "version": "0.2.0",
  *            "quorum_server": as in struct cluster_qdevice, "vote_doubted": BOOLEAN,
  *            "dangers": its findings that can lose data, if there are any,
- *            "starts": as in start_report.h, if there are any}
+ *            "premises", "quorum_faults": premises_settings(), and premises_faults() if there are
+ * any, "starts": as in start_report.h, if there are any}
  *
  * A report is sent in PEER_STATUS. Older daemons send none, which counts as "nothing is wrong".
  */
@@ -19,6 +19,9 @@
 #include <jansson.h>
 
 #include "situation.h"
+
+#define NODE_REPORT_PREMISES	  "premises"
+#define NODE_REPORT_QUORUM_FAULTS "quorum_faults"
 
 /* Returns the REPORT of this node, as a new reference. */
 json_t *node_report_build(const struct situation *situation);
@@ -36,7 +39,7 @@ double node_report_answer_time(const struct situation *situation, unsigned targe
 json_t *node_report_state_line(const struct situation *situation, unsigned node);
 /* The same; NULL: no node doubts the quorum device's vote. service: its index, or CORE_NONE. */
 json_t *node_report_vote_line(const struct situation *situation, int service);
-/* Appends the "dangers" of the node to the array. */
+/* Appends the "quorum_faults" and the "dangers" of the node to the array. */
 void node_report_add_dangers(const struct situation *situation, unsigned node, json_t *findings);
 /* Adds the reported fields to the node's object in the status. An unknown value is null. */
 void node_report_show(const struct situation *situation, unsigned node, json_t *object);

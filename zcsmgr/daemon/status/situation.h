@@ -59,7 +59,9 @@ struct situation {
 	const struct cluster_redundancy *redundancy; /* NULL: not known */
 	const char *quorum_server; /* as in struct cluster_qdevice; NULL: not known */
 	bool vote_doubted;	   /* see quorum_server_is_doubted() */
-	const json_t *starts;	   /* as in start_report.h; NULL: none */
+	const json_t *premises, *quorum_faults,
+		*quorum_differences; /* of quorum_settings.h, or NULL */
+	const json_t *starts;	     /* as in start_report.h; NULL: none */
 	uint64_t now_ms;
 	bool steady; /* leave out all times: then two texts differ only after a change */
 };

@@ -98,7 +98,8 @@ void check_premises(struct check *check)
 
 json_t *check_premises_here(const struct check *check)
 {
-	return check->corosync.node_count > 0 ? premises_settings(&check->corosync) : json_object();
+	return check->corosync.node_count > 0 ? premises_settings(&check->corosync, &check->qdevice)
+					      : json_object();
 }
 
 /* The daemons compare the servers continuously, and show a difference in the status themselves. */

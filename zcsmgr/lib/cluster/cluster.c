@@ -11,6 +11,7 @@
 #include "cmap_adapter.h"
 #include "cpg_adapter.h"
 #include "links_adapter.h"
+#include "premises.h"
 #include "qdevice_adapter.h"
 #include "quorum_adapter.h"
 #include "timer.h"
@@ -37,6 +38,7 @@ struct task {
 	struct cluster *cluster;
 	struct connection connection;
 	struct cluster_qdevice client; /* when connecting and polling */
+	struct cluster_quorum quorum;  /* when polling */
 	bool ok;		       /* it has succeeded */
 	bool leave;		       /* when closing: leave the group first */
 };
@@ -55,6 +57,7 @@ struct cluster {
 	/* The worker writes `polled` while `polling` is set. */
 	struct cluster_redundancy polled, previous, reported;
 	struct cluster_qdevice client; /* as last reported */
+	struct cluster_quorum quorum;  /* the same */
 	char last_error[sizeof(
 		((struct connection *)0)->error)]; /* the last error logged, to avoid repeats */
 	struct timer reconnect_timer, resend_timer, read_timer, poll_timer;
@@ -125,7 +128,8 @@ static void run_poll(struct job *job)
 	struct cluster_redundancy *polled = &task->cluster->polled;
 
 	memset(polled, 0, sizeof(*polled));
-	if (votes_adapter_count(&task->connection.info, polled) == 0 &&
+	task->quorum = (struct cluster_quorum){0};
+	if (votes_adapter_count(&task->connection.info, polled, &task->quorum) == 0 &&
 	    links_adapter_read(&task->connection.info, polled) == 0)
 		polled->known = true;
 	else
@@ -170,6 +174,7 @@ static void close_connection(struct cluster *cluster, bool leave)
 	timer_disarm(cluster->loop, &cluster->read_timer);
 	timer_disarm(cluster->loop, &cluster->poll_timer);
 	cluster->previous = cluster->reported = (struct cluster_redundancy){0};
+	cluster->quorum = (struct cluster_quorum){0};
 	while (cluster->first)
 		drop_first(cluster);
 	cluster->close.connection = cluster->connection;
@@ -286,6 +291,19 @@ static void take_client(struct cluster *cluster, const struct cluster_qdevice *c
 	cluster->callbacks->qdevice(cluster->data, client);
 }
 
+static void take_quorum(struct cluster *cluster, const struct cluster_quorum *quorum)
+{
+	const struct cluster_quorum *last = &cluster->quorum;
+
+	if (quorum->needed_votes == 0 ||
+	    (quorum->votes == last->votes && quorum->needed_votes == last->needed_votes &&
+	     quorum->two_node == last->two_node && quorum->wait_for_all == last->wait_for_all &&
+	     quorum->last_man_standing == last->last_man_standing))
+		return;
+	cluster->quorum = *quorum;
+	cluster->callbacks->counting(cluster->data, quorum);
+}
+
 static void poll_done(struct job *job)
 {
 	struct cluster *cluster = ((struct task *)job)->cluster;
@@ -296,6 +314,7 @@ static void poll_done(struct job *job)
 	if (!cluster->connected)
 		return;
 	take_client(cluster, &cluster->poll.client);
+	take_quorum(cluster, &cluster->poll.quorum);
 	if (cluster->connection.info.qdevice && !qdevice_adapter_is_connected(&cluster->client))
 		complete = false;
 	start_timer(cluster, &cluster->poll_timer, complete ? POLL_MS : LINKS_CONFIRM_MS, poll_now);
@@ -357,6 +376,7 @@ static void read_done(struct job *job)
 	if (!same_info(info, new)) {
 		*info = *new;
 		cluster->callbacks->reloaded(cluster->data, info);
+		poll_now(cluster);
 	}
 }
 
@@ -386,15 +406,12 @@ static void on_ring(void *data, struct cluster_ring ring, const uint32_t *nodeid
 static bool needs_device(const struct cluster_info *info, const uint32_t *nodeids,
 			 unsigned nodeid_count)
 {
-	uint32_t all = 0, here = 0;
+	uint32_t here = 0;
 
-	for (unsigned i = 0; i < info->node_count; i++) {
-		all += info->nodes[i].votes;
+	for (unsigned i = 0; i < info->node_count; i++)
 		for (unsigned j = 0; j < nodeid_count; j++)
 			here += nodeids[j] == info->nodes[i].nodeid ? info->nodes[i].votes : 0;
-	}
-	all += info->qdevice_votes ? info->qdevice_votes : all - 1;
-	return info->qdevice && !info->two_node && 2 * here <= all;
+	return info->qdevice && !info->two_node && 2 * here <= premises_all_votes(info);
 }
 
 static void on_quorum(void *data, bool quorate, struct cluster_ring ring, const uint32_t *nodeids,

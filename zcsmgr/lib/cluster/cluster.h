@@ -120,6 +120,13 @@ struct cluster_redundancy {
 	struct cluster_link links[CLUSTER_LINKS];
 };
 
+/* How votequorum counts on this node now. That can differ from corosync.conf, and change without a
+   reload. */
+struct cluster_quorum {
+	uint32_t votes, needed_votes; /* both 0: not measured */
+	bool two_node, last_man_standing, wait_for_all;
+};
+
 /* All are called in the main loop. */
 struct cluster_callbacks {
 	/* Handles are ready and the group is joined; members, ring and quorum follow. */
@@ -139,6 +146,8 @@ struct cluster_callbacks {
 	void (*reloaded)(void *data, const struct cluster_info *info);
 	/* A vote or a link was lost or restored. After `disconnected`, nothing is known. */
 	void (*redundancy)(void *data, const struct cluster_redundancy *redundancy);
+	/* Votequorum counts differently. Called after each connect, too. */
+	void (*counting)(void *data, const struct cluster_quorum *quorum);
 	/* corosync-qdevice has started, ended, connected or disconnected. */
 	void (*qdevice)(void *data, const struct cluster_qdevice *client);
 };

@@ -43,6 +43,15 @@ static uint32_t votes_of_nodes(const struct cluster_info *info)
 	return votes;
 }
 
+uint32_t premises_all_votes(const struct cluster_info *info)
+{
+	uint32_t votes = votes_of_nodes(info);
+
+	if (!info->qdevice)
+		return votes;
+	return votes + (info->qdevice_votes ? info->qdevice_votes : votes - 1);
+}
+
 static json_t *find_minority(const struct cluster_info *info, const char *node)
 {
 	uint32_t votes = votes_of_nodes(info), needed = info->expected_votes / 2 + 1;
@@ -97,13 +106,16 @@ json_t *premises_faults(const struct cluster_info *info, const struct cluster_qd
 
 /* ---- two nodes ------------------------------------------------------------------------------ */
 
-json_t *premises_settings(const struct cluster_info *info)
+json_t *premises_settings(const struct cluster_info *info, const struct cluster_qdevice *client)
 {
+	uint32_t device_ms = info->qdevice ? MAX(info->qdevice_ms, client->timeout_ms) : 0;
+	uint32_t sync_ms = info->qdevice ? MAX(info->qdevice_sync_ms, client->sync_timeout_ms) : 0;
+
 	return json_pack("{s:i, s:i, s:i, s:i, s:i, s:i, s:i}", "two_node", (int)info->two_node,
 			 "last_man_standing", (int)info->last_man_standing, "auto_tie_breaker_node",
 			 (int)info->tie_breaker, "token", (int)info->token_ms, "consensus",
-			 (int)info->consensus_ms, "quorum.device.timeout", (int)info->qdevice_ms,
-			 "quorum.device.sync_timeout", (int)info->qdevice_sync_ms);
+			 (int)info->consensus_ms, "quorum.device.timeout", (int)device_ms,
+			 "quorum.device.sync_timeout", (int)sync_ms);
 }
 
 json_t *premises_difference(const char *one, json_t *of_one, const char *other,

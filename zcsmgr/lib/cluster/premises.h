@@ -19,8 +19,12 @@ const char *premises_safe_algorithm(const struct cluster_qdevice *client);
 json_t *premises_faults(const struct cluster_info *info, const struct cluster_qdevice *client,
 			const char *node);
 
-/* Returns a new object with the settings that must be equal on all nodes: {NAME: NUMBER}. */
-json_t *premises_settings(const struct cluster_info *info);
+/* The votes of all nodes and of the quorum device, whatever expected_votes says. */
+uint32_t premises_all_votes(const struct cluster_info *info);
+
+/* Returns a new object with the settings that must be equal on all nodes: {NAME: NUMBER}. The
+   quorum device's times are the longer of the configured and the loaded ones, as for the lease. */
+json_t *premises_settings(const struct cluster_info *info, const struct cluster_qdevice *client);
 
 /* Returns a new finding about the first of those settings in which two nodes differ, or NULL. */
 json_t *premises_difference(const char *one, json_t *of_one, const char *other,

@@ -23,7 +23,8 @@ static void add_device(votequorum_handle_t votequorum, uint32_t nodeid,
 	redundancy->devices[redundancy->device_count++].state = votes_adapter_device(&node);
 }
 
-int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy)
+int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy,
+			struct cluster_quorum *quorum)
 {
 	votequorum_callbacks_t callbacks = {0};
 	votequorum_handle_t votequorum;
@@ -35,6 +36,13 @@ int votes_adapter_count(const struct cluster_info *info, struct cluster_redundan
 		votequorum_finalize(votequorum);
 		return -1;
 	}
+	*quorum = (struct cluster_quorum){
+		.votes = here.total_votes,
+		.needed_votes = here.quorum,
+		.two_node = here.flags & VOTEQUORUM_INFO_TWONODE,
+		.last_man_standing = here.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING,
+		.wait_for_all = here.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL,
+	};
 	redundancy->votes = here.total_votes;
 	redundancy->expected_votes = here.highest_expected;
 	redundancy->needed_votes = here.quorum;

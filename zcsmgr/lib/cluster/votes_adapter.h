@@ -12,6 +12,7 @@ enum cluster_device votes_adapter_device(const struct votequorum_info *here);
 
 /* Fills in the votes, and the quorum device's state on each member. -1: Corosync does not
    answer. May block. */
-int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy);
+int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy,
+			struct cluster_quorum *quorum);
 
 #endif
