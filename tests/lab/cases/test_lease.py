@@ -181,3 +181,15 @@ def test_after_a_blackout_without_the_holder_an_older_copy_waits(lab, mail, acti
     lab.boot(active)
     lab.wait_holder()
     mail.flows()
+
+
+def test_votes_that_are_lowered_behind_a_partition_give_no_quorum(lab):
+    """The majority cannot learn of that, and counts on this node's lease."""
+    lab.unplug(2, "ring", "disk")
+    until("braavos has no quorum", lambda: lab.news(2, "INQUORATE"), pause=0.2)
+    lab.exec(2, "corosync-quorumtool", "-e", "1")
+    until("braavos shows the setting", lambda: lab.is_told(2, "votes give braavos quorum"), 10, 0.2)
+    assert re.search(r"Quorate: +Yes", lab.exec(2, "corosync-quorumtool", "-s", check=False).stdout)
+    assert not lab.status(2)["quorate"]
+    lab.heal()
+    until("the setting has ended", lambda: not lab.is_told(2, "votes give braavos quorum"), pause=0.2)
