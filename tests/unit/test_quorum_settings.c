@@ -92,6 +92,7 @@ static void a_fault_that_the_peer_knows_of_costs_no_quorum(void **state)
 	(void)state;
 	count_votes(2, 1);
 	assert_true(attention_has("1 of the nodes' 2 votes give astapor quorum"));
+	assert_null(detail_of("TAKEOVER_IN_DOUBT")); /* it may be the middle of a reload */
 	report(1, FAULT);
 	form_ring(1);
 	count_votes(1, 1);

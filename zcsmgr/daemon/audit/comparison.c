@@ -10,6 +10,7 @@
 #include "field.h"
 #include "operation.h"
 #include "records.h"
+#include "risk.h"
 #include "text.h"
 #include "watches_needs.h"
 
@@ -161,8 +162,8 @@ static void drop_ended(struct comparison *comparison, const json_t *followed)
 	}
 }
 
-/* A difference between the nodes is normal during a reload, so problems.h logs it only if it lasts.
- */
+/* A reload of Corosync may leave its settings unsafe or unequal for a moment. So problems.h logs
+   those only if they last. */
 void comparison_show_dangers(struct comparison *comparison, json_t *findings)
 {
 	json_t *followed;
@@ -171,7 +172,8 @@ void comparison_show_dangers(struct comparison *comparison, json_t *findings)
 		return;
 	followed = json_array();
 	json_each(one, findings)
-		add_problem(comparison, followed, one, json_object_get(one, "node") != NULL);
+		add_problem(comparison, followed, one,
+			    !field_is(one, "risk", risk_name(RISK_PROOF)));
 	drop_ended(comparison, followed);
 	json_decref(comparison->dangers);
 	json_decref(comparison->followed);
