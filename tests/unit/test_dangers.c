@@ -74,6 +74,32 @@ static void a_fix_also_ends_the_problem_that_a_comparison_has_found(void **state
 	assert_false(attention_has("no sync"));
 }
 
+static bool is_found(const char *part, bool unarmed)
+{
+	json_auto_t *request = json_pack("{s:s, s:s, s:b}", "node", "astapor", "service", "zimbra",
+					 "unarmed", unarmed);
+	json_auto_t *dangers = check_dangers(config_path, request);
+
+	assert_non_null(dangers);
+	json_each(one, json_object_get(dangers, "findings")) {
+		if (strstr(field_text(one, "text"), part))
+			return true;
+	}
+	return false;
+}
+
+static void a_local_zimbra_and_a_missing_watchdog_are_found(void **state)
+{
+	(void)state;
+	assert_false(is_found("does not fail over", false));
+	write_config("services = ( { name = \"zimbra\"; nodes = [ \"astapor\", \"braavos\" ];\n"
+		     "  stack = ( { type = \"zimbra\"; } ); } );\n"
+		     "watchdog = { device = \"/dev/no-watchdog\"; };\n");
+	assert_true(is_found("/opt/zimbra does not fail over", false));
+	assert_false(is_found("/dev/no-watchdog", false));
+	assert_true(is_found("/dev/no-watchdog", true));
+}
+
 static void expect_inputs(const char *pattern, const char *expected)
 {
 	json_auto_t *inputs = json_object();
@@ -113,6 +139,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		ACTIVE_TEST(an_unreadable_answer_keeps_the_last_verdict),
 		ACTIVE_TEST(a_fix_also_ends_the_problem_that_a_comparison_has_found),
+		TEST(a_local_zimbra_and_a_missing_watchdog_are_found),
 		TEST(a_directory_that_may_appear_and_the_target_of_a_link_are_watched),
 	};
 
