@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 
+from support.drivers.dangers import Dangers
 from support.init.box import Box
 from support.paths import SOURCE
 
@@ -26,6 +27,9 @@ class Node(Box):
     def risks(self, *options):
         return [(found["finding"], found["risk"], found["text"])
                 for found in self.driver("validate", *options) if "risk" in found]
+
+    def dangers(self) -> Dangers:
+        return Dangers(self.shell, "/root/zcsmgr.conf", self.service, "astapor", "/build")
 
     def only_risk(self, kind, *options):
         (found,) = self.risks(*options)
@@ -267,6 +271,14 @@ def test_a_configuration_that_dovecot_cannot_read_is_a_warning_only_where_it_run
     assert mail.risks() == []
 
 
+def test_the_daemons_checks_follow_dovecots_includes_also_in_a_loop(mail):
+    mail.exec("systemctl", "start", "dovecot")
+    mail.write("/etc/dovecot/local.conf", "!include_try /srv/mail/*.conf\n!include dovecot.conf\n")
+    found = mail.dangers()
+    assert found.watches("/etc/dovecot/local.conf") and found.watches("/srv/mail/new.conf")
+    assert found.watches("/etc/postfix/main.cf") and found.unreadable == ["mail/dovecot"]
+
+
 def test_the_file_that_dovecot_is_started_with_counts(mail):
     mail.shell("{ cat /etc/dovecot/dovecot.conf; echo mail_fsync = never; } >/etc/dovecot/other.conf")
     mail.unit("dovecot.service", "[Service]\nType=notify\nExecStart=dovecot -F -c /etc/dovecot/other.conf\n")
@@ -340,6 +352,17 @@ def test_writable_exports_with_async_are_found_and_the_fix_works(nfs):
     assert "/srv/nfs/data is exported with async" in nfs.only_risk(DURABILITY)
     nfs.exec("systemctl", "stop", "nfs-server")
     assert nfs.risks() == []
+
+
+def test_the_daemons_checks_follow_the_table_of_exports(nfs):
+    export(nfs, f"/srv/nfs/data {CLIENTS}(rw,fsid=1,no_subtree_check)")
+    before = nfs.shell("stat /var/lib/nfs/etab | grep -v Access")
+    found = nfs.dangers()
+    assert found.texts == [] and found.watches("/var/lib/nfs/etab")
+    assert nfs.shell("stat /var/lib/nfs/etab | grep -v Access") == before
+    nfs.shell(f"exportfs -o rw,async,fsid=1 {CLIENTS}:/srv/nfs/data")
+    assert nfs.shell("stat /var/lib/nfs/etab | grep -v Access") != before
+    assert "is exported with async" in nfs.dangers().texts[0]
 
 
 def test_a_writable_export_must_be_on_the_disk_of_a_service(nfs):

@@ -191,5 +191,5 @@ def test_votes_that_are_lowered_behind_a_partition_give_no_quorum(lab):
     until("braavos shows the setting", lambda: lab.is_told(2, "votes give braavos quorum"), 10, 0.2)
     assert re.search(r"Quorate: +Yes", lab.exec(2, "corosync-quorumtool", "-s", check=False).stdout)
     assert not lab.status(2)["quorate"]
-    lab.heal()
+    lab.plug(2)
     until("the setting has ended", lambda: not lab.is_told(2, "votes give braavos quorum"), pause=0.2)

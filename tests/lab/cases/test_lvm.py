@@ -14,8 +14,10 @@ from typing import Dict, Iterator, List, Tuple
 
 import pytest
 
+from support.drivers.dangers import Dangers
 from support.drivers.lvm import lvm_command
 from support.drivers.netfs_util import RESOURCE_PROGRAM, Namespace, command
+from support.paths import BUILD
 
 TOOL = """#!/bin/sh
 name=${{0##*/}}
@@ -86,6 +88,9 @@ class Host:
 
     def faults(self) -> List[Tuple[str, str]]:
         return [(line["finding"], line["text"]) for line in self.call("validate") if line["finding"] != "ok"]
+
+    def dangers(self, **flags: bool) -> Dangers:
+        return Dangers(self.run, f"{self.folder}/conf", "mail", "a", str(BUILD), **flags)
 
     def owner(self) -> str:
         return self.run("vgs --foreign --noheadings -o systemid vgmail").split()[-1]
@@ -167,6 +172,17 @@ def test_a_group_without_a_system_id_is_fixed_as_advised(site: Site) -> None:
     assert site.a.faults() == []
 
 
+def test_the_daemons_checks_follow_a_shared_group(site: Site) -> None:
+    site.share(disks=1, used=1)
+    assert site.a.outcome("start") == ("ok", "")
+    assert site.a.dangers().texts == []
+    assert "active on a standby" in site.a.dangers(standby=True).texts[0]
+    site.a.run("vgchange --yes --systemid '' vgmail")
+    assert "has no system ID" in site.a.dangers().texts[0]
+    site.b.run("rm /dev/disk0")
+    assert (site.b.dangers().texts, site.b.dangers().unreadable) == ([], ["mail/lvm"])
+
+
 def test_a_majority_of_the_disks_is_enough_only_with_majority_pvs(site: Site) -> None:
     site.share(disks=3, used=3)
     site.b.run("rm /dev/disk2")
@@ -233,6 +249,18 @@ def test_check_on_a_standby_leaves_the_devices_file_alone(drbd: Host) -> None:
     assert "/dev/backing" not in drbd.devices_file.read_text()
     drbd.configure(DEVICES_FILE)
     assert drbd.run("umount /dev/drbd1; pvs --noheadings -o pv_name").split() == ["/dev/drbd1"]
+
+
+def test_the_daemons_checks_follow_lvms_files_and_change_none(drbd: Host) -> None:
+    """A check that wrote to a watched file would start the next one."""
+    drbd.run(SECONDARY)
+    found = drbd.dangers()
+    before = drbd.devices_file.stat().st_mtime_ns
+    assert (found.texts, found.unreadable) == (drbd.dangers().texts, []) == ([], [])
+    assert drbd.devices_file.stat().st_mtime_ns == before
+    assert found.watches(str(drbd.devices_file)) and found.watches(f"{drbd.folder}/lvm.conf")
+    drbd.devices_file.unlink()
+    assert "may bypass DRBD" in drbd.dangers().texts[0]
 
 
 def test_preflight_passes_on_a_standby_that_cannot_read_its_replica(drbd: Host) -> None:
