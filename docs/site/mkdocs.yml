@@ -52,6 +52,7 @@ nav:
           - docs/dev/fencing-rules.md
           - docs/dev/rollback-rules.md
           - docs/dev/exceptions.md
+          - docs/dev/check-errors.md
           - docs/dev/zimbra-start.md
           - docs/dev/deadlines.md
           - docs/dev/extending.md
