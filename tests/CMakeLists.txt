@@ -206,8 +206,8 @@ add_pytest(lab.unsafe_drbd.all lab lab/cases test_unsafe_drbd.py -k each_setting
 add_pytest(lab.month lab lab/cases test_month.py)
 add_pytest(lab.installed lab lab/cases test_installed.py)
 add_pytest(lab.routine lab lab/cases test_routine.py)
-set_tests_properties(lab.acceptance lab.acceptance_master lab.installed lab.logs_systemd lab.manual_systemd
-	lab.month lab.routine lab.years lab.years_two_node PROPERTIES RESOURCE_LOCK processors)
+set_tests_properties(lab.acceptance lab.acceptance_master lab.dangers_systemd lab.installed lab.logs_systemd
+	lab.manual_systemd lab.month lab.routine lab.years lab.years_two_node PROPERTIES RESOURCE_LOCK processors)
 
 # The same stories in the lab and on real kernels. The machines are booted once for all; what they boot
 # from is made before that, beside other tests.

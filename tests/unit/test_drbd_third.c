@@ -14,6 +14,7 @@
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
+#include "driver_dangers.h"
 #include "folder.h"
 #include "replica.h"
 #include "text.h"
@@ -371,6 +372,26 @@ static void test_check_has_one_error_for_a_third_replica(void **state)
 	assert_non_null(strstr(findings, "the kernel still has one"));
 }
 
+static void test_the_daemon_follows_a_third_replica_and_an_unlisted_resource(void **state)
+{
+	struct driver_report report = {.add = add};
+
+	(void)state;
+	with_peers(IN_SYNC(1, "braavos"));
+	write_resource("show", "\"braavos\"", "C", false);
+	write_resource("dump", "braavos", "C", false);
+	findings[0] = '\0';
+	driver_validate_dangers(&context, &report);
+	assert_string_equal(findings, "");
+
+	write_resource("dump", "braavos", "C", true);
+	service.resources[service.resource_count++] = (struct resource_config){
+		.type = RESOURCE_FILESYSTEM, .name = "store", .filesystem.device = "/dev/drbd7"};
+	driver_validate_dangers(&context, &report);
+	assert_non_null(strstr(findings, "a third replica is not supported"));
+	assert_non_null(strstr(findings, "file system 'store' is on /dev/drbd7"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -388,6 +409,7 @@ int main(void)
 		TEST(test_without_an_identified_near_peer_nothing_is_promoted),
 		TEST(test_a_primary_with_unidentified_peers_goes_on_and_complains),
 		TEST(test_check_has_one_error_for_a_third_replica),
+		TEST(test_the_daemon_follows_a_third_replica_and_an_unlisted_resource),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

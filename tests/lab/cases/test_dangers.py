@@ -40,6 +40,14 @@ def test_another_cluster_manager_is_shown_when_it_is_enabled(lab, put):  # noqa:
     wait_ok(lab)
 
 
+def test_a_unit_that_promotes_drbd_at_boot_is_shown_when_it_is_enabled(lab, put):  # noqa: F811
+    link = "/etc/systemd/system/multi-user.target.wants/drbd-promote@optzimbra.service"
+    put(2, link, "")
+    wait_shown(lab, "zimbra/drbd on braavos")
+    lab.exec(2, "rm", link)
+    wait_ok(lab)
+
+
 def test_a_remount_without_barriers_is_shown_but_other_changes_start_no_check(lab):
     wait_idle(lab, 3)
     before = reaped(lab)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "driver_dangers.h"
 
+#include "drbd.h"
 #include "durability.h"
 #include "filesystem.h"
 #include "lvm.h"
@@ -23,7 +24,9 @@ void driver_validate_dangers(struct driver_context *context, struct driver_repor
 {
 	enum resource_type type = context->resource->type;
 
-	if (type == RESOURCE_FILESYSTEM)
+	if (type == RESOURCE_DRBD)
+		drbd_validate_dangers(context, report);
+	else if (type == RESOURCE_FILESYSTEM)
 		filesystem_validate_dangers(context, report);
 	else if (type == RESOURCE_LVM)
 		lvm_validate_dangers(context, report);

@@ -79,6 +79,7 @@ enum outcome drbd_examine(struct driver_context *context);
 
 enum outcome drbd_outdate(struct driver_context *context);
 void drbd_validate(struct driver_context *context, struct driver_report *report);
+void drbd_validate_dangers(struct driver_context *context, struct driver_report *report);
 enum verdict drbd_monitor(struct driver_context *context);
 void drbd_watch(struct driver_context *context);
 

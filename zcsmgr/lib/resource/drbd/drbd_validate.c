@@ -20,6 +20,7 @@
 #include "drbd_validate.h"
 #include "drbd_volumes.h"
 #include "program.h"
+#include "validate_inputs.h"
 
 enum {
 	PING_S = 10, /* DRBD's default */
@@ -357,8 +358,11 @@ static bool is_ours(const struct driver_context *context, const char *device)
 	config_each(name, context->resource->drbd.resources) {
 		struct drbd_result result;
 
-		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_QUERY_MS, &result) != 0 ||
-		    drbd_volumes_find(result.output, device) >= 0)
+		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_QUERY_MS, &result) != 0) {
+			validate_inputs_unreadable();
+			return true;
+		}
+		if (drbd_volumes_find(result.output, device) >= 0)
 			return true;
 	}
 	return false;
@@ -394,5 +398,32 @@ void drbd_validate(struct driver_context *context, struct driver_report *report)
 {
 	config_each(name, context->resource->drbd.resources)
 		check_resource(name, drbd_near_node(context), context->before_change, report);
+	check_filesystems(context, report);
+}
+
+/* ---- the findings that the daemon follows --------------------------------------------------- */
+
+/* Leaves out the settings of drbd_settings.h, which the monitor follows. */
+static void check_resource_dangers(const char *name, const char *near_node,
+				   struct driver_report *report)
+{
+	struct drbd_check check = {.name = name, .near_node = near_node, .report = report};
+
+	check.version = drbd_tool_version(DRBD_QUERY_MS, &check.result);
+	if (check.version == 0 || drbd_tool_dump(name, DRBD_QUERY_MS, &check.result) != 0 ||
+	    !drbd_check_read_kernel(&check)) {
+		validate_inputs_unreadable();
+		return;
+	}
+	check_third(&check);
+	check_boot_service(&check);
+}
+
+void drbd_validate_dangers(struct driver_context *context, struct driver_report *report)
+{
+	validate_inputs_add("/etc/drbd*.conf");
+	validate_inputs_add("/etc/drbd.d/*");
+	config_each(name, context->resource->drbd.resources)
+		check_resource_dangers(name, drbd_near_node(context), report);
 	check_filesystems(context, report);
 }
