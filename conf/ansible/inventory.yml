@@ -11,7 +11,7 @@ zcsmgr:
     ansible_user: root
 
     # The .deb or .rpm from packaging/build, on the machine that runs Ansible.
-    zcsmgr_package: build-package/zcsmgr_0.6.0_amd64.deb
+    zcsmgr_package: build-package/zcsmgr_0.7.0_amd64.deb
 
     # These are Ubuntu's names. requirements.md has those of the other distributions.
     zcsmgr_other_packages: [corosync-qdevice, fence-agents-base, ipmitool, python3, openssh-client, iproute2,

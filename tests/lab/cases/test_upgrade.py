@@ -10,7 +10,7 @@ import pytest
 
 from support.lab.cgroups import read
 from support.lab.faults import GATEWAY
-from support.lab.releases import RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
+from support.lab.releases import CURRENT, RELEASED, VERSIONS, cluster, released, upgrade  # noqa: F401
 from support.lab.reloading import distribute, exchange_heartbeats, reloaded
 from support.waiting import until
 
@@ -138,7 +138,7 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
         assert "astapor was not checked: its zcsmgr is too old" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
     assert (lab.status(2)["protocol"], newest) == (protocol, max(VERSIONS))
-    assert [node["version"] for node in lab.status(2)["nodes"]] == [VERSIONS[protocol], VERSIONS[newest]]
+    assert [node["version"] for node in lab.status(2)["nodes"]] == [VERSIONS[protocol], CURRENT]
     if protocol < 7:
         restart = lab.zcsmgr(2, "--json", "restart", "zimbra", check=False)
         assert json.loads(restart.stdout)["code"] == "REFUSED_PROTOCOL"

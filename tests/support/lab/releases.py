@@ -8,10 +8,10 @@ import pytest
 from support.lab.cluster import BUILD, SOURCE, run
 
 # Commits and their wire protocols. The source comes from the project's history. The last one may have the
-# protocol and the version of this tree.
+# protocol of this tree.
 RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7, "3d24ee6d": 8,
-            "d5126bd1": 9}
-# By protocol.
+            "d5126bd1": 9, "e9e14b45": 10}
+# The released versions, by protocol.
 VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0", 9: "0.5.0", 10: "0.6.0"}
 
 
@@ -60,6 +60,6 @@ def upgrade(lab, node):
     assert runs_daemon_from(lab, node, os.path.join(BUILD, "bin"))
 
 
-PREVIOUS, CURRENT = list(VERSIONS.values())[-2:]
+PREVIOUS, CURRENT = list(VERSIONS.values())[-1], "0.7.0"
 REMOVE_THE_LABS = """rm -r /usr/local/sbin/zcsmgr* /usr/local/libexec/zcsmgr \\
     /etc/systemd/system/{zcsmgr*.service,corosync*.service.d}"""
