@@ -164,7 +164,8 @@ install(TARGETS zcsmgr-call zcsmgr-check zcsmgr-removable zcsmgr-resource zcsmgr
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	zcsmgr/helpers/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+install(FILES ${zimbra_check}/zimbra-findings.sh ${zimbra_check}/zimbra-repair.sh
+	${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 set(python_files FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY zcsmgr/helpers/lost_mail DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr ${python_files})
 install(DIRECTORY zcsmgr/admin/ DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/setup ${python_files})
