@@ -208,7 +208,12 @@ static bool open_with(struct zimbra_scripts *scripts, const char *settings, cons
 	folder_write(folder, "z/.bash_profile", 0644, "echo Welcome\n");
 	folder_write(folder, "z/bin/zmshutil", 0644, "zmsetvars() { %s; }\n", settings);
 	folder_write(folder, "z/common/sbin/postconf", 0755, "#!/bin/sh\necho %s\n", postfix);
-	return zimbra_scripts_open(scripts, &context, monotonic_ms() + 60000, why);
+	if (!zimbra_scripts_open(scripts, &context, monotonic_ms() + 60000, why))
+		return false;
+	if (zimbra_scripts_allow_parallel(scripts, why))
+		return true;
+	zimbra_scripts_close(scripts);
+	return false;
 }
 
 static void scripts_get_the_settings_as_the_zimbra_user(void **state)

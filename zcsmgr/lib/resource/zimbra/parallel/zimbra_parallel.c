@@ -34,35 +34,66 @@ static uint64_t preparation_end_ms(const struct driver_context *context)
 	return monotonic_ms() + zimbra_left_ms(context) / PREPARE_SHARE;
 }
 
+/* Opens the scripts if this installation allows a parallel start and stop. */
 static bool open_scripts(struct zimbra_scripts *scripts, const struct driver_context *context,
 			 char why[ZIMBRA_WHY_SIZE])
 {
-	return zimbra_installed_is_known(context, why) &&
-	       zimbra_scripts_open(scripts, context, preparation_end_ms(context), why);
+	if (!zimbra_installed_is_known(context, why) ||
+	    !zimbra_scripts_open(scripts, context, preparation_end_ms(context), why))
+		return false;
+	if (zimbra_scripts_allow_parallel(scripts, why))
+		return true;
+	zimbra_scripts_close(scripts);
+	return false;
 }
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-void zimbra_parallel_plan(struct zimbra_parallel *parallel, struct zimbra_progress *progress)
+static bool has_clamd_conf(const struct driver_context *context)
 {
-	const struct driver_context *context = progress->context;
-	char why[ZIMBRA_WHY_SIZE] = "a part of Zimbra is already running";
-	struct stat clamd;
+	struct stat facts;
 
-	*parallel = (struct zimbra_parallel){.progress = progress};
-	if (!zimbra_parallel_is_wanted(context))
-		return;
+	return zimbra_installed_stat(context, "conf/clamd.conf", &facts) && facts.st_size > 0;
+}
+
+/* Returns whether all servers can start in parallel. */
+static bool plan_all(struct zimbra_parallel *parallel)
+{
+	struct driver_context *context = parallel->progress->context;
+	char why[ZIMBRA_WHY_SIZE] = "a part of Zimbra is already running";
+
 	parallel->has_scripts = zimbra_process_find(context)->count == 0 &&
 				open_scripts(&parallel->scripts, context, why);
-	if (parallel->has_scripts && zimbra_last_start_is_current(context, why)) {
+	if (parallel->has_scripts && zimbra_last_start_is_current(context, why))
+		return true;
+	zimbra_note(context, PLAIN_ORDER "%s", why);
+	return false;
+}
+
+/* A power failure may have left the list of services empty. clamd's file then shows that it ran. */
+static bool plan_clamd(struct zimbra_parallel *parallel)
+{
+	struct driver_context *context = parallel->progress->context;
+	uint32_t enabled = parallel->progress->enabled;
+	char why[ZIMBRA_WHY_SIZE];
+
+	if (enabled ? !(enabled & ZIMBRA_BIT(ZIMBRA_CLAMD)) : !has_clamd_conf(context))
+		return false;
+	if (!parallel->has_scripts)
+		parallel->has_scripts = zimbra_scripts_open(&parallel->scripts, context,
+							    preparation_end_ms(context), why);
+	if (!parallel->has_scripts)
+		zimbra_note(context, "clamd cannot start before the MTA: %s", why);
+	return parallel->has_scripts;
+}
+
+void zimbra_parallel_plan(struct zimbra_parallel *parallel, struct zimbra_progress *progress)
+{
+	*parallel = (struct zimbra_parallel){.progress = progress};
+	if (zimbra_parallel_is_wanted(progress->context) && plan_all(parallel))
 		parallel->early = progress->enabled & ZIMBRA_STARTED_DIRECTLY;
-		return;
-	}
-	zimbra_note(progress->context, PLAIN_ORDER "%s", why);
-	/* zmcontrol does not wait for clamd's signatures, and mail would pass unscanned. */
-	if (parallel->has_scripts && zimbra_installed_stat(context, "conf/clamd.conf", &clamd) &&
-	    clamd.st_size > 0)
-		parallel->early = progress->enabled & ZIMBRA_BIT(ZIMBRA_CLAMD);
+	else if (plan_clamd(parallel))
+		parallel->early = ZIMBRA_BIT(ZIMBRA_CLAMD);
 }
 
 static void stop_again(struct zimbra_parallel *parallel, uint32_t set, uint64_t end_ms)
@@ -71,17 +102,52 @@ static void stop_again(struct zimbra_parallel *parallel, uint32_t set, uint64_t 
 	zimbra_schedule_stop(&parallel->scripts, set, end_ms);
 }
 
+/* After a power failure during zmconfigd's pass, the file is missing or empty. Its values are in
+   LDAP. */
+static void generate_clamd_conf(struct zimbra_parallel *parallel, uint64_t end_ms)
+{
+	struct zimbra_progress *progress = parallel->progress;
+	char why[ZIMBRA_WHY_SIZE];
+	struct zimbra_script script;
+
+	if (!zimbra_schedule_start(&parallel->scripts, progress,
+				   progress->enabled & ZIMBRA_BIT(ZIMBRA_LDAP), end_ms, why))
+		return;
+	zimbra_scripts_begin(&parallel->scripts, &script,
+			     (const char *[]){"libexec/configrewrite", "antivirus", NULL}, NULL);
+	zimbra_scripts_wait(&script, end_ms);
+}
+
+/* Without a list of services, only clamd is probed, and only meanwhile. */
+static bool start_early(struct zimbra_parallel *parallel, uint64_t end_ms,
+			char why[ZIMBRA_WHY_SIZE])
+{
+	struct zimbra_progress *progress = parallel->progress;
+	uint32_t enabled = progress->enabled;
+	bool are_up;
+
+	if (enabled == 0) {
+		progress->enabled = parallel->early;
+		zimbra_progress_set(progress, parallel->early, SERVER_WAITING);
+	}
+	are_up = zimbra_schedule_start(&parallel->scripts, progress, parallel->early, end_ms, why);
+	progress->enabled = enabled;
+	return are_up;
+}
+
 void zimbra_parallel_start(struct zimbra_parallel *parallel)
 {
 	struct zimbra_progress *progress = parallel->progress;
 	uint32_t time_ms = zimbra_left_ms(progress->context);
+	uint64_t end_ms = monotonic_ms() + time_ms - time_ms / ZMCONTROL_SHARE;
 	char why[ZIMBRA_WHY_SIZE];
 
 	if (!parallel->early)
 		return;
+	if (parallel->early == ZIMBRA_BIT(ZIMBRA_CLAMD) && !has_clamd_conf(progress->context))
+		generate_clamd_conf(parallel, end_ms);
 	zimbra_generated_digests(progress->context, parallel->digests);
-	if (zimbra_schedule_start(&parallel->scripts, progress, parallel->early,
-				  monotonic_ms() + time_ms - time_ms / ZMCONTROL_SHARE, why)) {
+	if (start_early(parallel, end_ms, why)) {
 		parallel->succeeded =
 			parallel->early == (progress->enabled & ZIMBRA_STARTED_DIRECTLY);
 		return;
@@ -121,18 +187,24 @@ bool zimbra_parallel_finish(struct zimbra_parallel *parallel)
 {
 	struct zimbra_progress *progress = parallel->progress;
 	uint64_t end_ms = monotonic_ms() + zimbra_left_ms(progress->context);
+	bool is_wanted = zimbra_parallel_is_wanted(progress->context);
+	/* A restart of clamd must know whether amavis is up. */
+	uint32_t awaited = is_wanted ? ZIMBRA_PROBED
+				     : ZIMBRA_BIT(ZIMBRA_ZMCONFIGD) | ZIMBRA_BIT(ZIMBRA_AMAVIS);
 
 	if (!parallel->has_scripts)
 		return true;
+	zimbra_progress_catch_up(progress);
 	/* On a slow host, zmcontrol gives up on zmconfigd before the first pass is over. */
-	zimbra_progress_await(progress, progress->enabled & ~progress->in_state[SERVER_FAILED],
+	zimbra_progress_await(progress, awaited & ~progress->in_state[SERVER_FAILED],
 			      MIN(end_ms, monotonic_ms() + zimbra_grace_ms(progress->context)));
 	if (!(progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD)))
 		zimbra_note(progress->context, "zmconfigd does not answer; the servers keep the "
 					       "configuration that they started with");
 	else if (!restart_changed(parallel, end_ms))
 		return false;
-	zimbra_schedule_flush(&parallel->scripts, progress, end_ms);
+	if (is_wanted)
+		zimbra_schedule_flush(&parallel->scripts, progress, end_ms);
 	return true;
 }
 

@@ -6,6 +6,9 @@
  * again. Here the servers start with the files that are there. `zmcontrol startup` follows, and
  * starts zmconfigd and whatever is missing. If a file has changed after all, its server is
  * restarted.
+ *
+ * In zmcontrol's order, clamd still starts that way. zmcontrol does not wait for its signatures, so
+ * mail would pass unscanned.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_PARALLEL_H
 #define ZCSMGR_RESOURCE_ZIMBRA_PARALLEL_H
@@ -24,7 +27,8 @@ struct zimbra_parallel {
 
 bool zimbra_parallel_is_wanted(const struct driver_context *context);
 
-/* Decides what starts before zmcontrol, and logs why if that is not everything. Changes no file. */
+/* Decides what starts before zmcontrol, and logs why if a parallel start is wanted but not
+   possible. Changes no file. */
 void zimbra_parallel_plan(struct zimbra_parallel *parallel, struct zimbra_progress *progress);
 
 void zimbra_parallel_start(struct zimbra_parallel *parallel);

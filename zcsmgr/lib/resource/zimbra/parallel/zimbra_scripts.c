@@ -128,13 +128,10 @@ static bool read_environment(struct zimbra_scripts *scripts, uint64_t end_ms)
 	       pread(output, scripts->text, scripts->size, 0) == size;
 }
 
-static bool allows_parallel(const struct zimbra_scripts *scripts, char why[ZIMBRA_WHY_SIZE])
+bool zimbra_scripts_allow_parallel(const struct zimbra_scripts *scripts, char why[ZIMBRA_WHY_SIZE])
 {
 	unsigned major, minor;
 
-	/* zmsetvars succeeds even if Java prints nothing. */
-	if (!*setting(scripts, "zimbra_server_hostname"))
-		return zimbra_installed_refuse(why, "zmlocalconfig printed no settings");
 	if (strcasecmp(setting(scripts, "antispam_mysql_enabled"), "true") == 0)
 		return zimbra_installed_refuse(why, "the spam filter has a database of its own");
 	/* Later versions answer 454, a temporary failure, instead of 535. */
@@ -153,7 +150,9 @@ bool zimbra_scripts_open(struct zimbra_scripts *scripts, const struct driver_con
 	*scripts = (struct zimbra_scripts){.context = context};
 	if (!read_environment(scripts, end_ms))
 		zimbra_installed_refuse(why, "zmlocalconfig failed or timed out");
-	else if (allows_parallel(scripts, why))
+	else if (!*setting(scripts, "zimbra_server_hostname")) /* zmsetvars succeeds even then */
+		zimbra_installed_refuse(why, "zmlocalconfig printed no settings");
+	else
 		return true;
 	zimbra_scripts_close(scripts);
 	return false;

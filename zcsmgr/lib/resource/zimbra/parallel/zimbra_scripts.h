@@ -24,9 +24,10 @@ struct zimbra_script {
 	char last_line[96];
 };
 
-/* Reads the settings. Returns false if that fails, or if they rule out a parallel start. */
+/* Reads the settings. Returns false if that fails. */
 bool zimbra_scripts_open(struct zimbra_scripts *scripts, const struct driver_context *context,
 			 uint64_t end_ms, char why[ZIMBRA_WHY_SIZE]);
+bool zimbra_scripts_allow_parallel(const struct zimbra_scripts *scripts, char why[ZIMBRA_WHY_SIZE]);
 void zimbra_scripts_close(struct zimbra_scripts *scripts);
 
 /* command: a program below Zimbra's directory and up to two arguments. cgroup may be NULL. */
