@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "filesystem_device.h"
+#include "filesystem_dirsync.h"
 #include "filesystem_flush.h"
 #include "filesystem_mount.h"
 #include "filesystem_preflight.h"
@@ -101,7 +102,9 @@ static enum outcome mount_it(struct driver_context *context, dev_t device)
 	int rc;
 
 	filesystem_progress_begin(&progress);
-	rc = filesystem_mount(config, false, text, sizeof(text));
+	rc = filesystem_mount(config, false,
+			      filesystem_needs_dirsync(context->service, context->resource), text,
+			      sizeof(text));
 	filesystem_progress_end(&progress);
 	if (rc == 0)
 		return OUTCOME_OK;

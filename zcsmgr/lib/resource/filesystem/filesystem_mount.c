@@ -41,7 +41,8 @@ static void adapt_to_helper(const char *fstype, char **options)
 	mnt_optstr_append_option(options, "fg", NULL);
 }
 
-int filesystem_mount(const struct filesystem_config *config, bool helper, char *text, size_t size)
+int filesystem_mount(const struct filesystem_config *config, bool helper, bool dirsync, char *text,
+		     size_t size)
 {
 	struct libmnt_context *mount = mnt_new_context();
 	char *options = strdup(config->options);
@@ -55,6 +56,8 @@ int filesystem_mount(const struct filesystem_config *config, bool helper, char *
 	}
 	if (helper)
 		adapt_to_helper(config->fstype, &options);
+	if (dirsync)
+		mnt_optstr_append_option(&options, "dirsync", NULL);
 	mnt_context_set_optsmode(mount, MNT_OMODE_NOTAB);
 	mnt_context_disable_helpers(mount, !helper);
 	mnt_context_enable_rwonly_mount(mount, !config_has_option(config->options, "ro"));

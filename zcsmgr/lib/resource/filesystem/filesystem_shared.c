@@ -134,7 +134,7 @@ static void mount_it(void *data)
 
 	dup2(mounting->output, STDERR_FILENO);
 	filesystem_helpers_enter(mounting->context);
-	mounting->result = filesystem_mount(&mounting->context->resource->filesystem, true,
+	mounting->result = filesystem_mount(&mounting->context->resource->filesystem, true, false,
 					    mounting->text, sizeof(mounting->text));
 }
 
