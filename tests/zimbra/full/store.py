@@ -62,10 +62,12 @@ def transaction() -> Iterator[pymysql.cursors.Cursor]:
         connection.commit()
 
 
-def append_synced(path: Path, data: bytes) -> None:
+def append_synced(path: Path, data: bytes, unless_key: str) -> None:
+    """As in Zimbra, the key has the value that it had when mailboxd started."""
     with open(path, "ab", buffering=0) as file:
         file.write(data)
-        os.fsync(file.fileno())
+        if CONFIG.get(unless_key, "").lower() != "true":
+            os.fsync(file.fileno())
 
 
 def blob_path(volume: str, mailbox: int, uid: int) -> Path:
@@ -90,14 +92,15 @@ class Mailbox:
             uid, locator, volume = sql.fetchone()
             incoming, blob = Path(f"{volume}/incoming/{uuid.uuid4()}.msg"), blob_path(volume, self.id, uid)
             incoming.parent.mkdir(parents=True, exist_ok=True)
-            append_synced(incoming, text)
+            append_synced(incoming, text, "debug_disable_message_store_fsync")
             blob.parent.mkdir(parents=True, exist_ok=True)
             blob.unlink(missing_ok=True)  # of a mail whose row was lost
             os.link(incoming, blob)
             sql.execute("INSERT INTO mboxgroup1.mail_item (mailbox_id, id, locator, date, size, headers) "
                         "VALUES (%s, %s, %s, UNIX_TIMESTAMP(), %s, %s)",
                         [self.id, uid, locator, len(text), text.partition(b"\r\n\r\n")[0]])
-            append_synced(Path(f"{ROOT}/redolog/redo.log"), f"CreateMessage {blob}\n".encode())
+            append_synced(Path(f"{ROOT}/redolog/redo.log"), f"CreateMessage {blob}\n".encode(),
+                          "debug_disable_redolog_fsync")
         incoming.unlink()
 
     def mails(self) -> list[Mail]:
