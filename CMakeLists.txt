@@ -116,10 +116,10 @@ endforeach()
 add_executable(zcsmgr-check zcsmgr/helpers/check/main.c)
 target_link_libraries(zcsmgr-check PRIVATE check)
 add_dependencies(zcsmgrd zcsmgr-check)
-# What it asks Zimbra's own tools, and the fix that it names.
+# The scripts that ask Zimbra's own tools, and repair its settings.
 set(zimbra_check ${PROJECT_SOURCE_DIR}/zcsmgr/lib/resource/zimbra/check)
 file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-foreach(name zimbra-check zimbra-enable-sync)
+foreach(name zimbra-check zimbra-enable-sync zimbra-guard)
 	file(CREATE_LINK ${zimbra_check}/${name} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
 endforeach()
 
@@ -162,7 +162,7 @@ install(TARGETS zcsmgrd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr-call zcsmgr-check zcsmgr-removable zcsmgr-resource zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
+install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync ${zimbra_check}/zimbra-guard
 	zcsmgr/helpers/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-findings.sh ${zimbra_check}/zimbra-repair.sh
 	${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)

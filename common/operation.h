@@ -28,6 +28,9 @@ enum operation {
    the service's name. A start creates the file, and the daemon removes it. */
 #define OPERATION_NEW_STACK "%s/new-stack-%s"
 
+/* The same for a file that the daemon keeps while the service is in maintenance mode. */
+#define OPERATION_MAINTENANCE "%s/maintenance-%s"
+
 enum outcome {
 	OUTCOME_OK,	   /* start, stop: done; detect: no other machine uses it */
 	OUTCOME_UP,	   /* probe: all of it is up */

@@ -86,6 +86,7 @@ static bool open_executor(struct daemon *daemon)
 	static const struct executor_callbacks callbacks = {
 		.verdict = watches_verdict,
 		.storage = watches_storage,
+		.repair = watches_repair,
 	};
 
 	daemon->context.executor = executor_open(

@@ -281,6 +281,7 @@ static void update_observers(struct daemon *daemon)
 	struct situation situation;
 
 	overview_with_status(&daemon->overview, &situation, &status);
+	watches_follow(&daemon->watches, &status);
 	users_follow(daemon->users, &situation);
 	outages_follow(&daemon->outages, &situation);
 	complaints_send(&daemon->complaints, daemon->context.cluster, &situation,

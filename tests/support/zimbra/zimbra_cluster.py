@@ -60,7 +60,7 @@ class ZimbraCluster(Cluster):
     def up(self, start: str = "zmcontrol", profile: str = "quick", overlay: Optional[str] = None,
            settings: str = SETTINGS, fstype: str = "ext4", store2: Optional[str] = None,
            **options: Any) -> None:
-        """Zimbra has its default settings; see enable_sync(). overlay: a directory that is copied over
+        """Zimbra is installed with its default settings. overlay: a directory that is copied over
         /opt/zimbra; settings: of the resource zimbra; store2: the mount options of an empty second DRBD
         resource at STORE2, which belongs to root."""
         require_programs("zimbra-servers", "name-server", "postfix-ldap")
@@ -190,7 +190,7 @@ class ZimbraCluster(Cluster):
         self.as_zimbra(node, f"zmprov -l ms zcs-ha.got.com {name} '{value}'")
 
     def enable_sync(self, node: int) -> None:
-        """Runs the product's fix on the active node. Until then, a power cut loses mail and accounts."""
+        """Runs by hand what the driver does by itself."""
         self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300)
 
     def replace_certificate(self, node: int, days: int) -> None:

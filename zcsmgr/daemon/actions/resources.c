@@ -288,6 +288,15 @@ static bool is_active_here(const struct context *context, int service)
 	       status.services[service].phase == PHASE_ACTIVE;
 }
 
+/* A probe may repair settings, and a daemon's first probes begin within its first step. */
+static void update_maintenance(struct resources *resources)
+{
+	struct core_status status;
+
+	core_status(resources->context->core, monotonic_ms(), &status);
+	watches_follow(resources->watches, &status);
+}
+
 static void launch(struct resources *resources, struct pending_action *action)
 {
 	const struct core_operation *operation = &action->operation;
@@ -311,6 +320,8 @@ static void launch(struct resources *resources, struct pending_action *action)
 	action->began_ms = monotonic_ms();
 	if (operation->operation == OPERATION_START) /* drop the text of the last stop */
 		resources->facts->of[service][resource].text[0] = '\0';
+	if (operation->operation == OPERATION_PROBE)
+		update_maintenance(resources);
 	if (operation->operation == OPERATION_STOP)
 		watches_before_stop(resources->watches, service, resource);
 	if (executor_run(resources->context->executor, &operation_caller, operation->id, &order,

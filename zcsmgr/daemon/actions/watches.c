@@ -5,13 +5,18 @@
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "clocks.h"
+#include "comparison.h"
 #include "records.h"
+#include "text.h"
 
 /* Between two attempts, a monitor may wait for a tool or for its own restart. */
 enum { BRING_UP_MS = 60 * 1000 };
+
+enum { EVENT_TEXT_SIZE = 512 };
 
 /* The core needs the state of a replica on a standby, too. */
 static bool is_always_watched(const struct context *context, int service, int resource)
@@ -77,7 +82,45 @@ void watches_end(struct watches *watches)
 		watches_needs_end(watches->needs, (int)i);
 		for (unsigned j = 0; j < watches->context->config->services[i].resource_count; j++)
 			unwatch(watches, (int)i, (int)j);
+		watches->maintenance[i] = MARK_UNKNOWN; /* a reload may change the indexes */
 	}
+}
+
+void watches_follow(struct watches *watches, const struct core_status *status)
+{
+	const struct context *context = watches->context;
+
+	for (unsigned i = 0; i < status->service_count; i++) {
+		bool is_on = status->services[i].maintenance;
+		char path[CONFIG_PATH_SIZE];
+
+		if (watches->maintenance[i] == (is_on ? MARK_PRESENT : MARK_ABSENT))
+			continue;
+		watches->maintenance[i] = is_on ? MARK_PRESENT : MARK_ABSENT;
+		snprintf(path, sizeof(path), OPERATION_MAINTENANCE, context->options.run_directory,
+			 context->config->services[i].name);
+		if (!is_on)
+			unlink(path);
+		else if (mknod(path, S_IFREG | 0600, 0) != 0 && errno != EEXIST)
+			qb_log(LOG_ERR, "cannot create %s: %s", path, strerror(errno));
+	}
+}
+
+void watches_repair(void *data, int service, const char *text)
+{
+	const struct child_owners *owners = data;
+	const struct context *context = ((struct watches *)owners->watches)->context;
+	char note[EVENT_TEXT_SIZE];
+	const char *name;
+
+	if ((unsigned)service >= context->config->service_count)
+		return; /* a reload has removed it */
+	name = context->config->services[service].name;
+	snprintf(note, sizeof(note), "%s: repaired a setting that loses data in a failover: %s",
+		 name, text);
+	text_clean(note, sizeof(note), note, strlen(note));
+	records_note(context, REASON_NOTICE, "SETTING_REPAIRED", name, note, NULL);
+	comparison_renew(owners->comparison); /* the status may still show that finding */
 }
 
 /* Logs a warning about a running resource when it begins, changes and ends. */

@@ -13,6 +13,8 @@ struct watches {
 	const struct reach *reach;
 	struct watches_needs *needs;
 	struct watches_leftovers *leftovers;
+	/* Whether the service's file OPERATION_MAINTENANCE exists. */
+	enum { MARK_UNKNOWN, MARK_ABSENT, MARK_PRESENT } maintenance[CONFIG_SERVICES];
 };
 
 /* Monitors the service's resources that are up, and those that are always monitored. */
@@ -23,7 +25,11 @@ void watches_after_start(struct watches *watches, int service, int resource, con
 void watches_before_stop(struct watches *watches, int service, int resource);
 /* Ends all monitors. */
 void watches_end(struct watches *watches);
+/* Tells the drivers which services are in maintenance mode. Call after each step of the core, and
+   before a probe. */
+void watches_follow(struct watches *watches, const struct core_status *status);
 /* Callbacks of the executor. */
+void watches_repair(void *data, int service, const char *text);
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
 		     unsigned flags);
 void watches_storage(void *data, int service, int resource, const struct storage *storage);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "config_spare.h"
 #include "redact.h"
@@ -47,6 +48,21 @@ static int send_extend(struct driver_context *context, uint32_t more_ms)
 	return process_send_text(PROCESS_FD, PROCESS_EXTEND, (int)more_ms, "");
 }
 
+static bool may_repair(const struct driver_context *context)
+{
+	char path[CONFIG_PATH_SIZE];
+
+	snprintf(path, sizeof(path), OPERATION_MAINTENANCE, driver_run_directory,
+		 context->service->name);
+	return access(path, F_OK) != 0;
+}
+
+static void send_repair(struct driver_context *context, const char *text)
+{
+	(void)context;
+	process_send_text(PROCESS_FD, PROCESS_REPAIR, 0, text);
+}
+
 static struct driver_context context_of(const struct task *task)
 {
 	const struct task_order *order = &task->order;
@@ -71,6 +87,8 @@ static struct driver_context context_of(const struct task *task)
 		.tell_storage = send_storage,
 		.tell_line = send_line,
 		.extend = send_extend,
+		.may_repair = may_repair,
+		.tell_repair = send_repair,
 		.fd = PROCESS_FD,
 	};
 }

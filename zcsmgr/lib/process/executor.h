@@ -42,6 +42,8 @@ struct executor_callbacks {
 	void (*verdict)(void *data, int service, int resource, enum verdict verdict,
 			const char *text, unsigned flags); /* of enum process_flag */
 	void (*storage)(void *data, int service, int resource, const struct storage *storage);
+	/* Operations report repairs here too. */
+	void (*repair)(void *data, int service, const char *text);
 };
 
 /* data is passed to all callbacks, including those of the callers. node is not copied, so that

@@ -77,6 +77,11 @@ void executor_child_postpone(struct executor *executor, int service_index, uint6
 
 static void take_record(struct child *child, const struct process_record *record)
 {
+	if (record->kind == PROCESS_REPAIR) {
+		child->executor->callbacks->repair(child->executor->data, child->service_index,
+						   record->text);
+		return;
+	}
 	if (child->kind == CHILD_WATCH) {
 		if (child->watch)
 			child->watch_reported(child->watch, record);

@@ -31,6 +31,7 @@ enum process_record_kind {
 	PROCESS_FINDING, /* value: enum finding */
 	PROCESS_LINE,	 /* text: a line of what an examination finds */
 	PROCESS_EXTEND,	 /* value: milliseconds to add to the deadline */
+	PROCESS_REPAIR,	 /* text: a setting that a driver has repaired */
 	PROCESS_RECORD_KINDS,
 };
 

@@ -79,6 +79,11 @@ struct driver_context {
 	 * NULL: the deadline is fixed.
 	 */
 	int (*extend)(struct driver_context *context, uint32_t more_ms);
+	/* For probe() and watch(): whether a setting of the running resource may be repaired now,
+	   which maintenance mode forbids. NULL: never, as for `check`. */
+	bool (*may_repair)(const struct driver_context *context);
+	/* Writes a repaired setting to the event log. NULL: there is none. */
+	void (*tell_repair)(struct driver_context *context, const char *text);
 	int fd; /* hangs up when the daemon is gone; -1: there is no daemon */
 };
 

@@ -7,6 +7,7 @@
 #include "clocks.h"
 #include "common_preflight.h"
 #include "driver.h"
+#include "zimbra_guard.h"
 #include "zimbra_probe.h"
 #include "zimbra_process.h"
 #include "zimbra_start.h"
@@ -32,6 +33,16 @@ static enum outcome probe_with_retries(struct driver_context *context)
 	return outcome;
 }
 
+/* An adoption is done only when Zimbra syncs. */
+static enum outcome probe(struct driver_context *context)
+{
+	enum outcome outcome = probe_with_retries(context);
+
+	if (outcome == OUTCOME_UP && context->may_repair && context->may_repair(context))
+		zimbra_guard_repair(context);
+	return outcome;
+}
+
 /* Not by the cgroup, which also has the processes of OCF resources that were just started. */
 static enum outcome find_leftover(struct driver_context *context)
 {
@@ -52,7 +63,7 @@ static enum outcome preflight(struct driver_context *context)
 }
 
 const struct resource_driver zimbra_driver = {
-	.probe = probe_with_retries,
+	.probe = probe,
 	.start = zimbra_start,
 	.stop = zimbra_stop,
 	.preflight = preflight,

@@ -58,6 +58,23 @@ const char *zimbra_localconfig_read(const struct zimbra_config *zimbra)
 	return read_file(zimbra, ZIMBRA_LOCALCONFIG, &facts);
 }
 
+static void decode_entities(char *text)
+{
+	static const char *const entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&apos;"};
+	static const char characters[] = "&<>\"'";
+
+	for (char *at = text; (at = strchr(at, '&')); at++)
+		for (unsigned i = 0; characters[i]; i++) {
+			size_t length = strlen(entities[i]);
+
+			if (strncmp(at, entities[i], length) != 0)
+				continue;
+			*at = characters[i];
+			memmove(at + 1, at + length, strlen(at + length) + 1);
+			break;
+		}
+}
+
 int zimbra_localconfig_value(const char *xml, const char *key, char *value, size_t size)
 {
 	char attribute[64];
@@ -78,6 +95,7 @@ int zimbra_localconfig_value(const char *xml, const char *key, char *value, size
 		return -1;
 	memcpy(value, text, length);
 	value[length] = '\0';
+	decode_entities(value);
 	return 0;
 }
 

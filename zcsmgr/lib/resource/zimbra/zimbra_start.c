@@ -8,6 +8,7 @@
 #include "zimbra_checks.h"
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
+#include "zimbra_guard.h"
 #include "zimbra_last_start.h"
 #include "zimbra_ldap_monitor.h"
 #include "zimbra_localconfig.h"
@@ -236,9 +237,11 @@ enum outcome zimbra_start(struct driver_context *context)
 		return OUTCOME_POSTPONED;
 	wait_for_operator(context, zimbra_left_ms(context) / OPERATOR_SHARE);
 	if (zimbra_probe(context) == OUTCOME_UP) {
+		zimbra_guard_repair(context);
 		prepare_next_start(context);
 		return OUTCOME_OK;
 	}
+	zimbra_guard_before_start(context);
 	zimbra_progress_begin(&progress, context);
 	zimbra_parallel_plan(&parallel, &progress);
 	zimbra_last_start_remove(context);
@@ -251,6 +254,8 @@ enum outcome zimbra_start(struct driver_context *context)
 		zimbra_localconfig_explain_damage(context);
 	zimbra_parallel_close(&parallel);
 	zimbra_progress_end(&progress);
+	if (outcome == OUTCOME_OK)
+		zimbra_guard_repair(context);
 	/* mailboxd exits if LDAP goes during its start, even if LDAP is back by now. */
 	if (outcome != OUTCOME_OK && (zimbra_ldap_has_delayed(context) || progress.lost_ldap))
 		return OUTCOME_POSTPONED;

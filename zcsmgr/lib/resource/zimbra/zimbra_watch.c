@@ -7,6 +7,7 @@
 #include "zimbra_checks.h"
 #include "zimbra_control.h"
 #include "zimbra_file_sync.h"
+#include "zimbra_guard_watch.h"
 #include "zimbra_ldap_monitor.h"
 #include "zimbra_operator.h"
 #include "zimbra_process.h"
@@ -56,8 +57,10 @@ struct watching {
 	struct forked status; /* runs `zmcontrol status` */
 	uint64_t status_due_ms;
 	char status_text[STATUS_TEXT_SIZE]; /* empty: nothing is stopped, or not known yet */
+	bool cannot_start;		    /* according to that text */
 
 	struct zimbra_file_sync file_sync;
+	struct zimbra_guard_watch guard;
 
 	uint64_t check_due_ms;
 	struct zimbra_checks_memory memory;
@@ -176,6 +179,9 @@ static void append_status(struct watching *watching)
 {
 	struct driver_context *context = watching->context;
 
+	context->cannot_start = watching->cannot_start || watching->guard.result.has_local_data;
+	if (watching->guard.problem[0] != '\0')
+		driver_say_more(context, "%s", watching->guard.problem);
 	if (watching->status_text[0] != '\0')
 		driver_say_more(context, "%s", watching->status_text);
 }
@@ -220,12 +226,15 @@ static enum verdict tolerate_lost_ldap(struct watching *watching, enum verdict v
 	return VERDICT_OK;
 }
 
-/* When the checks pass again, the list of stopped parts is probably out of date. */
+/* When the checks pass again, the list of stopped parts is probably out of date, and so is a
+   failure of the guard. */
 static void renew_status(struct watching *watching)
 {
-	if (watching->last == VERDICT_OK && watching->was_failing &&
-	    watching->status_text[0] != '\0')
-		watching->status_due_ms = monotonic_ms();
+	if (watching->last == VERDICT_OK && watching->was_failing) {
+		if (watching->status_text[0] != '\0')
+			watching->status_due_ms = monotonic_ms();
+		zimbra_guard_watch_recovered(&watching->guard);
+	}
 	watching->was_failing = watching->last != VERDICT_OK;
 }
 
@@ -322,9 +331,9 @@ static int status_ended(struct watching *watching)
 		zimbra_checks_read_roles(context, &watching->memory);
 	result.text[sizeof(result.text) - 1] = '\0';
 	/* A timeout does not show that Zimbra could start again. */
-	if (result.code != PROGRAM_TIMEOUT || !context->cannot_start) {
+	if (result.code != PROGRAM_TIMEOUT || !watching->cannot_start) {
 		memcpy(watching->status_text, result.text, sizeof(watching->status_text));
-		context->cannot_start = result.cannot_start;
+		watching->cannot_start = result.cannot_start;
 	}
 	if (watching->last != VERDICT_OK && result.code != PROGRAM_TIMEOUT)
 		return 0; /* the checks have reported the failure, and will add this text */
@@ -343,7 +352,8 @@ static bool status_is_scheduled(const struct watching *watching)
 
 static int next_wait_ms(const struct watching *watching)
 {
-	uint64_t due_ms = MIN(watching->check_due_ms, watching->find_due_ms);
+	uint64_t due_ms =
+		MIN(MIN(watching->check_due_ms, watching->find_due_ms), watching->guard.due_ms);
 
 	if (status_is_scheduled(watching))
 		due_ms = MIN(due_ms, watching->status_due_ms);
@@ -353,13 +363,14 @@ static int next_wait_ms(const struct watching *watching)
 /* Waits until something happens or the next task is due. Returns -1 if the daemon is gone. */
 static int wait_for_events(struct watching *watching)
 {
-	enum { STATUS, FILES, FIRST_SERVER };
+	enum { STATUS, FILES, GUARD, FIRST_SERVER = GUARD + ZIMBRA_GUARD_FDS };
 	struct pollfd fds[FIRST_SERVER + SERVERS] = {
 		[STATUS] = {.fd = watching->status.fd, .events = POLLIN},
 		[FILES] = {.fd = watching->file_sync.fd, .events = POLLIN},
 	};
 	unsigned count = watching->server_count;
 
+	zimbra_guard_watch_fds(&watching->guard, &fds[GUARD]);
 	for (unsigned i = 0; i < count; i++)
 		fds[FIRST_SERVER + i] =
 			(struct pollfd){.fd = watching->servers[i], .events = POLLIN};
@@ -369,6 +380,10 @@ static int wait_for_events(struct watching *watching)
 		return -1;
 	if (fds[FILES].revents)
 		zimbra_file_sync_changed(&watching->file_sync);
+	/* A check reports the guard's problem. More failing checks would hasten a restart. */
+	if (zimbra_guard_watch_advance(&watching->guard, &fds[GUARD]) &&
+	    watching->last == VERDICT_OK)
+		watching->check_due_ms = monotonic_ms();
 	/* Backwards, because the last one moves to the place of one that has ended. */
 	for (unsigned i = count; i-- > 0;)
 		if (fds[FIRST_SERVER + i].revents)
@@ -394,6 +409,7 @@ void zimbra_watch(struct driver_context *context)
 	context->deadline_ms = UINT64_MAX; /* a watch has none */
 	watching.status_due_ms = monotonic_ms() + context->resource->monitor_interval_ms;
 	zimbra_file_sync_open(&watching.file_sync, &context->resource->zimbra);
+	zimbra_guard_watch_open(&watching.guard, context);
 	while (do_what_is_due(&watching) == 0 && wait_for_events(&watching) == 0)
 		;
 }

@@ -22,7 +22,9 @@ enum verdict zimbra_watch_check(struct driver_context *context,
  *   (zimbra_operator.h), and for monitor_timeout after that;
  * - in the text, what `zmcontrol status` says, which runs every monitor_interval_ms. It is only a
  *   second opinion: it is no failure while the servers answer. If they do not and it hangs, that is
- *   a VERDICT_TIMEOUT. If it cannot determine the services, context->cannot_start is set.
+ *   a VERDICT_TIMEOUT. If it cannot determine the services, context->cannot_start is set;
+ * - in the text, what a failover would lose (zimbra_guard_watch.h). Data outside the replica also
+ *   sets context->cannot_start.
  */
 void zimbra_watch(struct driver_context *context);
 

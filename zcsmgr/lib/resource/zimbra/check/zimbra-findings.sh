@@ -13,48 +13,48 @@ not_checked() {
 	say warning "$1" "$2 could not be checked. ${3##*$'\n'}. See \`zmcontrol status\`"
 }
 
-# unsynced PROBLEM SETTING
+# unsynced PROBLEM
 unsynced() {
-	local where=
-	[ "$root:$USER" = /opt/zimbra:zimbra ] || where=" $root $USER"
-	say unsynced - "$1. Run \`$self/zimbra-enable-sync$where\` on the active node, which $2"
+	say unsynced - "$1. zcsmgr repairs that by itself while it manages Zimbra, but not in maintenance mode"
+}
+
+# needs_restart PROBLEM COMMAND: for a setting that the running server has read, and cannot change.
+needs_restart() {
+	say error durability "$1. Move the service, or run \`$2\` as the Zimbra user"
 }
 
 check_mailboxd() {
 	local key
 	for key in $(mailboxd_unsynced); do
-		unsynced "mailboxd does not sync, so a failover loses acknowledged mail ($key)" \
-			"sets that key to false; then run \`zmmailboxdctl restart\`"
+		unsynced "After its next start mailboxd will not sync, so a failover loses acknowledged mail ($key)"
 	done
-}
-
-# check_flush_method NEXT_OPTIONS: returns 1 if it has reported a problem. The two methods are meant for
-# benchmarks, and cannot be changed in a running server.
-check_flush_method() {
-	local method option=innodb_flush_method
-	for method in "$(sql "SELECT @@global.$option" --skip-column-names 2>&1)" "$(mariadb_option "$1" $option)"; do
-		[[ $method == nosync || $method == littlesync ]] || continue
-		say error durability "MariaDB skips syncs, so a failover loses acknowledged mail ($option = $method)." \
-			"Remove that option from $mysql_mycnf, and run \`zmcontrol restart\`"
-		return 1
-	done
+	if [ -z "$(mailboxd_unsynced)" ] && mailboxd_started_unsynced; then
+		needs_restart "mailboxd may have started with its syncs off, so a failover loses acknowledged mail" \
+			"zmmailboxdctl restart"
+	fi
 }
 
 check_mariadb() {
-	local now next next_options option=innodb_flush_log_at_trx_commit
-	local fix="sets it to 1 in $mysql_mycnf and in the running server"
-	now=$(mariadb_flush_now 2>&1) || { not_checked durability "MariaDB's durability" "$now"; now=; }
-	next_options=$(mariadb_options_next) ||
+	local now next option value reported=
+	local effect="so a failover loses acknowledged mail"
+	now=$(mariadb_options_now 2>&1) || { not_checked durability "MariaDB's durability" "$now"; now=; }
+	next=$(mariadb_options_next) ||
 		say warning durability "$mysql_mycnf could not be checked. As the Zimbra user, run" \
 			"\`$root/common/sbin/mysqld --defaults-file=$mysql_mycnf --help --verbose\`"
-	next=$(mariadb_option "$next_options" $option)
-	if ! check_flush_method "$next_options"; then
-		return
-	elif ! flush_is_safe "${now:-1}"; then
-		unsynced "MariaDB does not sync each commit, so a failover loses acknowledged mail ($option = $now)" "$fix"
-	elif ! flush_is_safe "${next:-1}"; then
-		unsynced "After its next start MariaDB will not sync each commit, so a failover loses acknowledged mail ($option = $next in my.cnf)" "$fix"
-	elif [ -n "$now" ] && [ -n "$next" ]; then
+	while read -r option value _; do
+		reported+=" $option"
+		if mariadb_needs_restart "$option"; then
+			needs_restart "MariaDB has started with its syncs off, $effect ($option = $value)" "zmcontrol restart"
+		else
+			unsynced "MariaDB does not sync each commit, $effect ($option = $value)"
+		fi
+	done < <(mariadb_unsynced "$now")
+	while read -r option value _; do
+		[[ $reported != *" $option"* ]] || continue
+		reported+=" $option"
+		unsynced "After its next start MariaDB will not sync each commit, $effect ($option = $value in my.cnf)"
+	done < <(mariadb_unsynced "$next")
+	if [ -z "$reported" ] && [ -n "$now" ] && [ -n "$next" ]; then
 		say ok - "MariaDB syncs each commit"
 	fi
 }
@@ -90,13 +90,11 @@ check_ldap() {
 		return
 	fi
 	values=$(ldap_unsynced "$ldif" | awk '!seen[$1, $2]++ { printf "%s%s: %s", n++ ? ", " : "", $1, $2 }')
-	keys=$(ldap_unsynced_keys "$ldif" | paste -sd ' ')
+	keys=$(ldap_unsynced_keys "$ldif" | cut -d = -f 1 | paste -sd ' ')
 	if [ -n "$values" ]; then
-		unsynced "OpenLDAP does not sync each change, so a failover loses accounts and passwords ($values)" \
-			"removes that from cn=config${keys:+ and sets $keys}"
+		unsynced "OpenLDAP does not sync each change, so a failover loses accounts and passwords ($values)"
 	elif [ -n "$keys" ]; then
-		unsynced "zmconfigd will switch OpenLDAP's syncs off, so a failover loses accounts and passwords" \
-			"sets $keys"
+		unsynced "zmconfigd will switch OpenLDAP's syncs off, so a failover loses accounts and passwords ($keys)"
 	else
 		say ok - "OpenLDAP syncs each change"
 	fi

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # zmsetvars defines the keys of localconfig.xml
 #
-# Asks Zimbra's servers for their settings, through their own tools. Sourced by zimbra-check and
-# zimbra-enable-sync. The Zimbra user owns those tools, so root never runs them.
+# Asks Zimbra's servers for their settings, through their own tools. Only this file
+# knows which values lose data. The Zimbra user owns those tools, so root never runs them.
 #
 # The settings that lose data in a failover, with Zimbra's defaults:
 #
@@ -16,14 +16,14 @@
 # The redo log does not make up for MariaDB's setting. After a crash, mailboxd replays only the
 # committed operations of the last 10 s, and counts those from its own restart.
 
-# run_as_zimbra FUNCTION [DIRECTORY [USER]]: replaces this shell with one of the Zimbra user, which
-# calls the function. The functions travel as text, since that user may be unable to read this file.
+# run_as_zimbra COMMAND [DIRECTORY [USER]]: replaces this shell with one of the Zimbra user, which
+# runs the command. The functions travel as text, since that user may be unable to read this file.
 run_as_zimbra() {
 	local root=${2:-/opt/zimbra} user=${3:-zimbra} as=()
 	[ "$(id -un)" = "$user" ] || as=(runuser -u "$user" --)
 	cd / || exit
 	exec "${as[@]}" env -i HOME="$root" USER="$user" LOGNAME="$user" LC_ALL=C root="$root" \
-		self="$(readlink -f "$(dirname "$0")")" PATH="$root/bin:$root/common/bin:/usr/bin:/bin" \
+		PATH="$root/bin:$root/common/bin:/usr/bin:/bin" \
 		bash --norc -c "$(declare -f); set -o pipefail; $1" "${0##*/}" </dev/null
 }
 
@@ -45,6 +45,26 @@ mailboxd_unsynced() {
 	done
 }
 
+mailboxd_pid_file() {
+	echo "$root/log/zmmailboxd_java.pid"
+}
+
+# The file has the period in which such a key may have been true: "FROM [TO]", in ms since 1970.
+unsynced_period_file() {
+	echo "$root/log/.zcsmgr-unsynced-mailboxd"
+}
+
+# Whether the running mailboxd has started in that period. It reads the keys only at its start, and
+# cannot be asked for them.
+mailboxd_started_unsynced() {
+	local from to pid started
+	[ -s "$(unsynced_period_file)" ] && [ -s "$(mailboxd_pid_file)" ] || return
+	read -r from to <"$(unsynced_period_file)"
+	read -r pid <"$(mailboxd_pid_file)"
+	started=$(date -r "$(mailboxd_pid_file)" +%s%3N)
+	[[ -d /proc/$pid && $started -ge $from && $started -le ${to:-$started} ]]
+}
+
 # ---- MariaDB ----------------------------------------------------------------------------------
 
 has_mariadb() {
@@ -58,34 +78,45 @@ sql() {
 		--execute="$1" "${@:2}"
 }
 
-mariadb_flush_now() {
-	sql 'SELECT @@global.innodb_flush_log_at_trx_commit' --skip-column-names
+# The running server's options, a line "NAME VALUE" for each.
+mariadb_options_now() {
+	sql "SHOW GLOBAL VARIABLES LIKE 'innodb_flush_%'" --skip-column-names
 }
 
-# What mysqld would use at its next start, after all groups, includes and spellings of my.cnf. Even
-# with --help it opens its log and data directory, so it gets others than the running server's.
+# mariadb_options_next [TEXT]: the same for mysqld's next start, after all groups, includes and spellings
+# of my.cnf, or of that text instead. Even with --help it opens its log and data directory, so it gets
+# others than the running server's.
 mariadb_options_next() {
-	local scratch options
+	local scratch options file=$mysql_mycnf
 	scratch=$(mktemp -d) || return
-	options=$(timeout 10 "$root/common/sbin/mysqld" --defaults-file="$mysql_mycnf" --help --verbose \
+	if [ $# -gt 0 ]; then
+		file=$scratch/my.cnf
+		printf '%s\n' "$1" >"$file"
+	fi
+	options=$(timeout 10 "$root/common/sbin/mysqld" --defaults-file="$file" --help --verbose \
 		--datadir="$scratch" --log-error="$scratch/log" --skip-log-bin 2>/dev/null |
-		grep '^innodb-flush-')
+		grep '^innodb-flush-' | tr - _)
 	rm -rf "$scratch"
 	[ -n "$options" ] && echo "$options"
 }
 
-# mariadb_option OPTIONS NAME
-mariadb_option() {
-	awk -v name="${2//_/-}" '$1 == name { print $2 }' <<<"$1"
+# mariadb_unsynced OPTIONS: a line "OPTION VALUE SAFE_VALUE" for each option that prevents a sync. The
+# value 0 writes the log once a second, and 2 syncs it once a second. The two methods are meant for
+# benchmarks.
+mariadb_unsynced() {
+	local option value
+	while read -r option value; do
+		case $option=$value in
+		innodb_flush_log_at_trx_commit=[13]) ;;
+		innodb_flush_log_at_trx_commit=*) echo "$option $value 1" ;;
+		innodb_flush_method=nosync | innodb_flush_method=littlesync) echo "$option $value O_DIRECT" ;;
+		esac
+	done <<<"$1"
 }
 
-mariadb_flush_next() {
-	mariadb_option "$(mariadb_options_next)" innodb_flush_log_at_trx_commit | grep .
-}
-
-# 0 writes the log once a second, and 2 syncs it once a second.
-flush_is_safe() {
-	[ "$1" = 1 ] || [ "$1" = 3 ]
+# mariadb_needs_restart OPTION: whether a running server cannot change it.
+mariadb_needs_restart() {
+	[ "$1" = innodb_flush_method ]
 }
 
 # ---- OpenLDAP ---------------------------------------------------------------------------------
@@ -104,6 +135,11 @@ ldap_tool() {
 ldap_databases() {
 	ldap_tool ldapsearch -LLL -o ldif-wrap=no -b cn=config -s one '(olcDbDirectory=*)' \
 		olcSuffix olcDbDirectory olcDbNoSync olcDbEnvFlags
+}
+
+# The files in which slapd stores them.
+ldap_database_files() {
+	grep -l '^olcDbDirectory:' "$root/data/ldap/config/cn=config"/olcDatabase=*.ldif
 }
 
 # is_unsynced_flag FLAG: of LMDB. With nometasync, a power failure undoes the last transaction.

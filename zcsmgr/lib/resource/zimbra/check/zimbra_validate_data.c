@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "data_path.h"
+#include "filesystem_dirsync.h"
 #include "helper_program.h"
 #include "program.h"
 #include "zimbra_control.h"
@@ -18,6 +19,7 @@
 
 enum {
 	OUTPUT_SIZE = 64 * 1024,
+	MESSAGE_SIZE = 93,
 	MISPLACED = 8,	/* directories that are reported */
 	ENTRIES = 1000, /* of one directory that are examined; MariaDB has about a hundred */
 };
@@ -25,6 +27,7 @@ enum {
 struct survey {
 	const struct driver_context *context;
 	struct driver_report *report;
+	zimbra_visit_fn *visit;
 	const char *root;
 	unsigned misplaced_count;
 	char misplaced[MISPLACED][PATH_MAX];
@@ -81,6 +84,8 @@ static bool is_named_alike_on_all_nodes(const struct survey *survey, const char 
 
 static bool check_directory(struct survey *survey, const char *what, const char *path)
 {
+	if (survey->visit)
+		survey->visit(survey->report, path, true);
 	if (!is_replicated(survey, what, path))
 		return false;
 	check_entries(survey, what, path);
@@ -114,6 +119,8 @@ static void check_fixed_directories(struct survey *survey)
 
 		snprintf(path, sizeof(path), "%s/%s", survey->root, directories[i].name);
 		snprintf(what, sizeof(what), "Zimbra's %s directory", directories[i].name);
+		if (survey->visit)
+			survey->visit(survey->report, path, directories[i].has_parts);
 		if (lstat(path, &facts) == 0 && is_replicated(survey, what, path) &&
 		    directories[i].has_parts)
 			check_entries(survey, what, path);
@@ -121,6 +128,22 @@ static void check_fixed_directories(struct survey *survey)
 }
 
 /* ---- is a blob's name synced? --------------------------------------------------------------- */
+
+static void report_no_dirsync(const struct survey *survey, const char *what,
+			      const struct data_path *volume)
+{
+	bool is_automatic = volume->resource &&
+			    filesystem_needs_dirsync(survey->context->service, volume->resource);
+
+	driver_report_risk(
+		survey->report, FINDING_ERROR, RISK_DURABILITY,
+		"%.100s is on a second file system without `dirsync`, so a failover loses "
+		"its newest blobs. %s service, so that %.150s is mounted with that option",
+		what,
+		is_automatic ? "Move or restart the"
+			     : "Add that to its 'options' in zcsmgr.conf, and restart the",
+		volume->mount_point);
+}
 
 /*
  * mailboxd syncs a blob and links it into the mailbox's directory, but does not sync that
@@ -143,11 +166,7 @@ static void check_directory_syncs(const struct survey *survey, const char *what,
 			      "mailboxd does not sync their directories. Use ext4 or XFS",
 			      what, volume.fstype);
 	else if (volume.device != redo_log.device && !volume.syncs_directories)
-		driver_report_risk(survey->report, FINDING_ERROR, RISK_DURABILITY,
-				   "%.100s is not on the redo log's file system, so a failover "
-				   "loses its newest blobs. Add `dirsync` to the mount options of "
-				   "%.150s in zcsmgr.conf; that takes effect at the next mount",
-				   what, volume.mount_point);
+		report_no_dirsync(survey, what, &volume);
 }
 
 /* ---- the script's lines --------------------------------------------------------------------- */
@@ -175,37 +194,59 @@ static void take_line(struct survey *survey, char *line)
 		check_directory_syncs(survey, about, line);
 }
 
-static void ask_servers(struct survey *survey)
+void zimbra_validate_data_lines(const struct driver_context *context, struct driver_report *report,
+				char *lines, zimbra_visit_fn *visit)
 {
-	static char output[OUTPUT_SIZE];
-	char script[PATH_MAX], *rest = output, *line, last[100];
-	const char *const argv[] = {script, survey->root, survey->context->resource->zimbra.user,
-				    NULL};
-	int code;
+	struct survey survey = {.context = context,
+				.report = report,
+				.visit = visit,
+				.root = context->resource->zimbra.directory};
 
-	helper_program_path("zimbra-check", X_OK, script);
-	code = program_read(argv, ZIMBRA_VALIDATE_DATA_MS, output, sizeof(output));
-	last[0] = '\0';
-	while ((line = strsep(&rest, "\n")))
-		if (strchr(line, '\t'))
-			take_line(survey, line);
-		else if (*line)
-			snprintf(last, sizeof(last), ": %.90s", line);
-	for (enum risk risk = RISK_DURABILITY; code != 0 && risk <= RISK_LOCAL_DATA; risk++)
-		driver_report_risk(survey->report, FINDING_WARNING, risk,
-				   "Zimbra's %s could not be checked. %.200s %s%s",
-				   risk == RISK_DURABILITY ? "durability" : "volumes", script,
-				   zimbra_control_ended(code), last);
+	check_fixed_directories(&survey);
+	while (lines)
+		take_line(&survey, strsep(&lines, "\n"));
+}
+
+bool zimbra_validate_data_has_tools(const struct zimbra_config *zimbra)
+{
+	char tools[PATH_MAX];
+
+	snprintf(tools, sizeof(tools), "%s/bin/zmshutil", zimbra->directory);
+	return access(tools, F_OK) == 0;
+}
+
+/* ---- running the script --------------------------------------------------------------------- */
+
+/* The last line without a tab, which is an error message, after a colon; "" if there is none. */
+static void find_message(const char *output, char message[MESSAGE_SIZE])
+{
+	message[0] = '\0';
+	while (*(output += strspn(output, "\n"))) {
+		size_t length = strcspn(output, "\n");
+
+		if (!memchr(output, '\t', length))
+			snprintf(message, MESSAGE_SIZE, ": %.*s", (int)length, output);
+		output += length;
+	}
 }
 
 void zimbra_validate_data(const struct driver_context *context, struct driver_report *report)
 {
-	struct survey survey = {
-		.context = context, .report = report, .root = context->resource->zimbra.directory};
-	char tools[PATH_MAX];
+	static char output[OUTPUT_SIZE];
+	const struct zimbra_config *zimbra = &context->resource->zimbra;
+	char script[PATH_MAX], message[MESSAGE_SIZE];
+	const char *const argv[] = {script, zimbra->directory, zimbra->user, NULL};
+	int code = 0;
 
-	check_fixed_directories(&survey);
-	snprintf(tools, sizeof(tools), "%s/bin/zmshutil", survey.root);
-	if (access(tools, F_OK) == 0)
-		ask_servers(&survey);
+	output[0] = '\0';
+	helper_program_path("zimbra-check", X_OK, script);
+	if (zimbra_validate_data_has_tools(zimbra))
+		code = program_read(argv, ZIMBRA_VALIDATE_DATA_MS, output, sizeof(output));
+	find_message(output, message);
+	zimbra_validate_data_lines(context, report, output, NULL);
+	for (enum risk risk = RISK_DURABILITY; code != 0 && risk <= RISK_LOCAL_DATA; risk++)
+		driver_report_risk(report, FINDING_WARNING, risk,
+				   "Zimbra's %s could not be checked. %.200s %s%s",
+				   risk == RISK_DURABILITY ? "durability" : "volumes", script,
+				   zimbra_control_ended(code), message);
 }
