@@ -3,54 +3,20 @@
 mail flows. Neither migration restarts the mail suite or delays a write. In between, the imported pair is
 changed as docs/changes.md describes."""
 
-import pathlib
 import re
 import time
 
 import pytest
 
 from support.lab.stage import audited, counted, reset
-from support.lab.watched import NAMES, VIP
-from support.manual import transcript
+from support.lab.watched import VIP
 from support.vm import pacemaker_cluster
 from support.vm.machines import SSH_LOGIN
+from support.vm.migration import follow
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs" / "from-pacemaker.md"
-BLOCK = re.compile(r"\bOn (both nodes|one node|the active node):\n\n((?: {4}.*\n)+)", re.M)
 MAILS_A_SECOND = 0.5  # Pacemaker takes much of an emulated machine
 CHECKS = 'checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ];'
 RESOURCE = "/etc/drbd.d/optzimbra.res"
-
-
-def blocks(begin, end):
-    """Where, and the commands with what they should say, from one heading of the page to another."""
-    text = PAGE.read_text(encoding="utf-8").partition(f"\n## {begin}")[2].partition(f"\n## {end}")[0]
-    for where, block in BLOCK.findall(text):
-        yield where, [(command, [line.strip() for line in output.splitlines()])
-                      for command, output in transcript.commands(block)]
-
-
-def give(lab, node, command, expected):
-    """Until it says what the page shows below it, as a reader would."""
-    def answer():
-        result = lab.exec(node, "bash", "-c", command, check=False, timeout=600)
-        print(f"{NAMES[node - 1]}# {command}\n{result.stdout}{result.stderr}")
-        return all(line in result.stdout for line in expected) and result
-    return lab.until(f"`{command}` says: {expected}", answer, 60, 1)
-
-
-def follow(lab, active, begin, end):
-    """Does what the page says, first where the service is. Returns the answers by command and node."""
-    answers = {}
-    for where, commands in blocks(begin, end):
-        for node in (active, 3 - active) if where == "both nodes" else (active,):
-            for command, expected in commands:
-                if f"del {VIP}/32" in command and f"{VIP}/32" not in lab.exec(node, "ip", "address").stdout:
-                    continue  # The page has this step only for a VIP that zcsmgr has added.
-                # In the page, the first node has it.
-                lines = [line.replace(f"on {NAMES[0]}", f"on {NAMES[active - 1]}") for line in expected]
-                answers[command, node] = give(lab, node, command, lines)
-    return answers
 
 
 def prepare(lab):
