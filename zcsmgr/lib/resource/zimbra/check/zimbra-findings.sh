@@ -15,7 +15,7 @@ not_checked() {
 
 # unsynced PROBLEM
 unsynced() {
-	say unsynced - "$1. zcsmgr repairs that by itself while it manages Zimbra, but not in maintenance mode"
+	say unsynced - "$1"
 }
 
 # needs_restart PROBLEM COMMAND: for a setting that the running server has read, and cannot change.

@@ -27,7 +27,7 @@ enum {
 struct survey {
 	const struct driver_context *context;
 	struct driver_report *report;
-	zimbra_visit_fn *visit;
+	zimbra_visit_fn *visit; /* only the monitor has one */
 	const char *root;
 	unsigned misplaced_count;
 	char misplaced[MISPLACED][PATH_MAX];
@@ -171,6 +171,21 @@ static void check_directory_syncs(const struct survey *survey, const char *what,
 
 /* ---- the script's lines --------------------------------------------------------------------- */
 
+/* Before zcsmgrd runs, as during a migration, the administrator has nothing to do. */
+static void report_unsynced(const struct survey *survey, const char *text)
+{
+	char socket[PATH_MAX];
+
+	snprintf(socket, sizeof(socket), "%s/zcsmgr.sock", driver_run_directory);
+	if (survey->visit || access(socket, F_OK) == 0)
+		driver_report_cause(survey->report, FINDING_ERROR, RISK_DURABILITY, "unsynced",
+				    "%s. zcsmgr repairs that by itself, except in maintenance mode",
+				    text);
+	else
+		driver_report(survey->report, FINDING_OK,
+			      "zcsmgr repairs this when it starts or adopts Zimbra: %s", text);
+}
+
 static void take_line(struct survey *survey, char *line)
 {
 	static const char *const levels[] = {"ok", "warning", "error"};
@@ -183,8 +198,7 @@ static void take_line(struct survey *survey, char *line)
 		if (strcmp(kind, levels[level]) == 0)
 			driver_report_risk(survey->report, level, risk_find(about), "%s", line);
 	if (strcmp(kind, "unsynced") == 0)
-		driver_report_cause(survey->report, FINDING_ERROR, RISK_DURABILITY, "unsynced",
-				    "%s", line);
+		report_unsynced(survey, line);
 	if (strcmp(kind, "networks") == 0)
 		zimbra_networks_validate(survey->context->service, line, survey->report);
 	if (strcmp(kind, "objects") == 0)
