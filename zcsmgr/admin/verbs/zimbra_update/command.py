@@ -9,7 +9,7 @@ from typing import Dict, Iterator, List, Optional
 from base import ssh
 from base.changes import SLOW_COMMAND_S
 from base.console import Console
-from base.host import LONG_S, Host
+from base.host import Host
 from base.outcome import Failure, Interrupted, Refusal, UsageError
 from base.units import matching
 from node import cluster, network, peers, private_mounts
@@ -228,8 +228,6 @@ class Update:
             self._service.hand_back()
         except Failure as failure:
             raise type(failure)(f"{failure}. If the update is the cause, {WAY_BACK}", failure.code) from None
-        # The update may have reset the settings that protect mail.
-        host.run(zimbra.helper_program("zimbra-enable-sync"), timeout_s=LONG_S)
         if self._installer:
             self._share_settings()
         if left_out:
