@@ -403,7 +403,7 @@ static void on_line(void *data, uint64_t id, const char *line)
 	snprintf(heard.line, sizeof(heard.line), "%s", line);
 }
 
-static const struct executor_callbacks callbacks = {on_verdict, on_storage};
+static const struct executor_callbacks callbacks = {.verdict = on_verdict, .storage = on_storage};
 static const struct executor_caller caller = {on_done, on_line};
 
 static bool ask(void *data)

@@ -55,6 +55,9 @@ void step_log(struct daemon *daemon, const struct journal_entry *entry)
 	if (record && daemon->context.console)
 		console_record(daemon->context.console, entry->service, record);
 	alerts_note(&daemon->alerts, weighed.level);
+	/* The status may still show the finding about that setting. */
+	if (strcmp(entry->code, "SETTING_REPAIRED") == 0)
+		comparison_renew(&daemon->comparison);
 }
 
 static bool is_about_fencing(enum reason_code code)

@@ -288,13 +288,16 @@ static bool is_active_here(const struct context *context, int service)
 	       status.services[service].phase == PHASE_ACTIVE;
 }
 
-/* A probe may repair settings, and a daemon's first probes begin within its first step. */
-static void update_maintenance(struct resources *resources)
+/* Once a resource has a monitor, that repairs its settings. */
+static bool is_adoption(const struct resources *resources, const struct core_operation *operation)
 {
 	struct core_status status;
 
+	if (operation->operation != OPERATION_PROBE ||
+	    resources->facts->of[operation->service][operation->resource].watched)
+		return false;
 	core_status(resources->context->core, monotonic_ms(), &status);
-	watches_follow(resources->watches, &status);
+	return !status.services[operation->service].maintenance;
 }
 
 static void launch(struct resources *resources, struct pending_action *action)
@@ -310,6 +313,7 @@ static void launch(struct resources *resources, struct pending_action *action)
 		.is_active = (config->resources[resource].type == RESOURCE_ADDRESS ||
 			      operation->operation == OPERATION_PREFLIGHT) &&
 			     is_active_here(resources->context, service),
+		.is_adoption = is_adoption(resources, operation),
 		.number = operation->generation,
 	};
 	char text[128];
@@ -320,8 +324,6 @@ static void launch(struct resources *resources, struct pending_action *action)
 	action->began_ms = monotonic_ms();
 	if (operation->operation == OPERATION_START) /* drop the text of the last stop */
 		resources->facts->of[service][resource].text[0] = '\0';
-	if (operation->operation == OPERATION_PROBE)
-		update_maintenance(resources);
 	if (operation->operation == OPERATION_STOP)
 		watches_before_stop(resources->watches, service, resource);
 	if (executor_run(resources->context->executor, &operation_caller, operation->id, &order,

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "comparison.h"
 #include "records.h"
 #include "text.h"
 
@@ -120,7 +119,6 @@ void watches_repair(void *data, int service, const char *text)
 		 name, text);
 	text_clean(note, sizeof(note), note, strlen(note));
 	records_note(context, REASON_NOTICE, "SETTING_REPAIRED", name, note, NULL);
-	comparison_renew(owners->comparison); /* the status may still show that finding */
 }
 
 /* Logs a warning about a running resource when it begins, changes and ends. */

@@ -25,8 +25,7 @@ void watches_after_start(struct watches *watches, int service, int resource, con
 void watches_before_stop(struct watches *watches, int service, int resource);
 /* Ends all monitors. */
 void watches_end(struct watches *watches);
-/* Tells the drivers which services are in maintenance mode. Call after each step of the core, and
-   before a probe. */
+/* Call after each step of the core. Tells the monitors which services are in maintenance mode. */
 void watches_follow(struct watches *watches, const struct core_status *status);
 /* Callbacks of the executor. */
 void watches_repair(void *data, int service, const char *text);

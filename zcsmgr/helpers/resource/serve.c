@@ -77,6 +77,7 @@ static struct driver_context context_of(const struct task *task)
 		.spare_ms = config_spare_ms(resource, order->operation),
 		.peer_fenced = order->peer_fenced,
 		.is_active = order->is_active,
+		.is_adoption = order->is_adoption,
 		.flush = order->flush,
 		.minor = order->minor_known ? &order->minor : NULL,
 		.number = order->number,

@@ -40,7 +40,7 @@ enum task_kind {
 struct task_order {
 	enum operation operation;
 	int resource;
-	bool peer_fenced, is_active, flush;
+	bool peer_fenced, is_active, is_adoption, flush;
 	uint64_t number;
 	const char *directory;
 	char peer_macs[2048];

@@ -32,6 +32,7 @@ struct driver_context {
 	uint32_t spare_ms;    /* what driver_progress() may still add to deadline_ms */
 	int peer_fenced;      /* start: the other nodes are known to be powered off */
 	bool is_active;	      /* preflight; probe, start of a VIP: the service is active here */
+	bool is_adoption;     /* probe: the settings of a running resource may be repaired */
 	bool flush;	      /* preflight: also write the dirty pages back */
 	const int *minor;     /* start, stop: as the monitor last reported it; NULL: not known */
 	/*
@@ -79,8 +80,8 @@ struct driver_context {
 	 * NULL: the deadline is fixed.
 	 */
 	int (*extend)(struct driver_context *context, uint32_t more_ms);
-	/* For probe() and watch(): whether a setting of the running resource may be repaired now,
-	   which maintenance mode forbids. NULL: never, as for `check`. */
+	/* For watch(): whether settings may be repaired now, which maintenance mode forbids. NULL:
+	   never. */
 	bool (*may_repair)(const struct driver_context *context);
 	/* Writes a repaired setting to the event log. NULL: there is none. */
 	void (*tell_repair)(struct driver_context *context, const char *text);

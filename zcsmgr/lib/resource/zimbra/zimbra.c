@@ -38,7 +38,7 @@ static enum outcome probe(struct driver_context *context)
 {
 	enum outcome outcome = probe_with_retries(context);
 
-	if (outcome == OUTCOME_UP && context->may_repair && context->may_repair(context))
+	if (outcome == OUTCOME_UP && context->is_adoption)
 		zimbra_guard_repair(context);
 	return outcome;
 }

@@ -62,7 +62,7 @@ static void take_result(struct zimbra_guard_watch *guard, const struct zimbra_gu
 	guard->result = *result;
 	guard->mariadb_digest = result->mariadb_digest;
 	guard->examines_ms = 0;
-	if (result->has_failed || (result->is_unsynced && may_repair(guard))) {
+	if (result->has_failed || (result->is_unsynced && !guard->was_paused)) {
 		guard->retry_due_ms = monotonic_ms() + guard->retry_pause_ms;
 		guard->retry_pause_ms = MIN(2 * guard->retry_pause_ms, RETRY_MAX_MS);
 	} else {
@@ -92,6 +92,7 @@ static void start_child(struct zimbra_guard_watch *guard, bool is_retry)
 					      .end_ms = monotonic_ms() + SCRIPT_MS}};
 
 	guard->child_began_ms = monotonic_ms();
+	guard->was_paused = !data.request.may_repair;
 	guard->examines_ms = guard->changed_ms;
 	guard->changed_ms = 0;
 	guard->child = forked_start(examine, &data, sizeof(data.result));
@@ -115,9 +116,8 @@ static void end_child(struct zimbra_guard_watch *guard, bool has_ended)
 static void start_if_due(struct zimbra_guard_watch *guard)
 {
 	uint64_t now_ms = monotonic_ms();
-	/* Without a retry, a setting waits for the end of maintenance. */
-	bool is_retry = guard->retry_due_ms != 0 ? now_ms >= guard->retry_due_ms
-						 : guard->result.is_unsynced && may_repair(guard);
+	bool is_retry = (guard->retry_due_ms != 0 && now_ms >= guard->retry_due_ms) ||
+			(guard->result.is_unsynced && guard->was_paused && may_repair(guard));
 
 	if (now_ms >= guard->child_began_ms + SPACING_MS && (is_retry || guard->changed_ms != 0))
 		start_child(guard, is_retry);

@@ -24,6 +24,7 @@ struct zimbra_guard_watch {
 
 	struct forked child;
 	uint64_t child_began_ms;
+	bool was_paused;      /* the last child was not allowed to repair */
 	uint64_t changed_ms;  /* the first change that no child has begun to examine */
 	uint64_t examines_ms; /* the first change that the child examines */
 	uint64_t safe_ms;     /* see zimbra_guard_request */
