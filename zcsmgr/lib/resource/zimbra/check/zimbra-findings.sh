@@ -50,7 +50,7 @@ check_mariadb() {
 		fi
 	done < <(mariadb_unsynced "$now")
 	while read -r option value _; do
-		[[ $reported != *" $option"* ]] || continue
+		[[ $reported != *" $option"* ]] || mariadb_needs_restart "$option" || continue
 		reported+=" $option"
 		unsynced "After its next start MariaDB will not sync each commit, $effect ($option = $value in my.cnf)"
 	done < <(mariadb_unsynced "$next")
