@@ -175,7 +175,7 @@ function(add_pytest name label directory)
 endfunction()
 
 file(GLOB lab_tests CONFIGURE_DEPENDS lab/cases/test_*.py lab/cases/drbd/test_*.py)
-list(FILTER lab_tests EXCLUDE REGEX "/test_(apply_mistakes|installed|month|routine|update_.*|upgrade.*)\\.py$")
+list(FILTER lab_tests EXCLUDE REGEX "/test_(apply_mistakes|installed|month|routine|sync_faults|update_.*|upgrade.*)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
@@ -184,6 +184,9 @@ endforeach()
 # In one test, because both files build the previous release in the same directory.
 add_pytest(lab.upgrade lab lab/cases test_upgrade.py test_upgrade_recommended.py -k "not older_release")
 add_pytest(lab.upgrade.older lab lab/cases test_upgrade.py -k older_release)
+add_pytest(lab.upgrade.sync lab lab/cases test_upgrade_sync.py)
+add_pytest(lab.sync_faults lab lab/cases test_sync_faults.py -k together)
+add_pytest(lab.sync_faults.each lab lab/cases test_sync_faults.py -k "not together")
 set_tests_properties(lab.advice lab.agents lab.crash_mailbox lab.driver lab.failures lab.fence_levels
 	lab.fence_peer lab.fencing lab.helpers lab.interface lab.lease lab.manual lab.move lab.promise
 	lab.qdevice lab.reach lab.readiness lab.replica_lease lab.rollback lab.setup_guards lab.slow_bmcs

@@ -223,9 +223,9 @@ def test_a_refusal_of_the_daemon_is_passed_on(server):
     assert "astapor is still on" in result.stderr
 
 
-UNSYNCED = finding("error", text="MariaDB does not sync. Run `zimbra-enable-sync`", risk="durability")
+UNSYNCED = finding("error", text="MariaDB does not sync. Run `zmcontrol restart`", risk="durability")
 DOUBTS = [
-    ([finding(), UNSYNCED], "Run `zimbra-enable-sync`"),
+    ([finding(), UNSYNCED], "Run `zmcontrol restart`"),
     ([finding("warning", text="cannot ask slapd", risk="durability"), UNSYNCED], "shows 1 more"),
     ([finding(), UNSYNCED | {"node": "braavos", "object": "zimbra/drbd"}], "zimbra/drbd"),
     ([finding("warning", "check", "astapor was not checked: no answer")], "no answer). Run `zcsmgr check`"),

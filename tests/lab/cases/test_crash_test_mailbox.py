@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from support.zimbra.unsynced import unrepairable_my_cnf, wait_repaired
 from support.zimbra.zimbra_clients import read_mailbox
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
@@ -17,14 +18,15 @@ def kind():
     return ZimbraCluster
 
 
-def test_it_is_refused_with_zimbras_defaults_and_loses_nothing_after_the_fix(built):
+def test_it_is_refused_while_zimbra_does_not_sync_and_loses_nothing_afterwards(built):
     built.wait_active(1, seconds=300)
     built.wait_sync()
     built.put(2, "/run/password", "secret\n")
-    refused = json.loads(built.zcsmgr(2, *COMMAND, check=False, timeout=300).stdout)
-    assert refused["code"] == "DURABILITY_IN_DOUBT" and "zimbra-enable-sync" in refused["text"]
+    with unrepairable_my_cnf(built, 1):
+        refused = json.loads(built.zcsmgr(2, *COMMAND, check=False, timeout=300).stdout)
+    assert refused["code"] == "DURABILITY_IN_DOUBT" and "MariaDB will not sync" in refused["text"]
 
-    built.enable_sync(1)
+    wait_repaired(built, 1, "my_cnf")
     done = built.zcsmgr(2, *COMMAND, check=False, timeout=600)
     print(done.stdout)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -10,12 +10,12 @@ import re
 import pytest
 
 from support.lab.cluster import SOURCE
+from support.paths import BUILD
+from support.zimbra.unsynced import DEFAULTS, FLUSH, MY_CNF, maintenance, make, wait_fine
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {"mode": "fencing"}
 PATIENCE_S = 300
-MY_CNF = "/opt/zimbra/conf/my.cnf"
-FLUSH = "innodb_flush_log_at_trx_commit"
 
 
 @pytest.fixture(scope="module")
@@ -44,10 +44,12 @@ def only(findings, risk):
 
 
 def warnings(lab, node):
+    """Those that stem from `check`."""
     return [line["text"] for line in lab.status(node)["attention"] if "zimbra/zimbra" in line["text"]]
 
 
 def assert_clean(lab):
+    wait_fine(lab, 1)
     assert check(lab) == check(lab, "warning") == []
     assert warnings(lab, 1) == warnings(lab, 2) == []
     assert lab.service(2)["failover"]["ready"]
@@ -62,8 +64,16 @@ def assert_moves_are_refused(lab, cause):
     assert not lab.news(1, "STOPPING")
 
 
-def follow_fix(lab, text):
-    return lab.exec(1, *re.search(r"Run `(.*?)`", text)[1].split(), timeout=PATIENCE_S).stdout
+def enable_sync(lab):
+    return lab.exec(1, str(BUILD / "bin" / "zimbra-enable-sync"), timeout=PATIENCE_S).stdout
+
+
+@pytest.fixture
+def paused(lab):
+    """The driver repairs nothing during the test."""
+    with maintenance(lab):
+        yield
+    wait_fine(lab, 1)
 
 
 @contextlib.contextmanager
@@ -75,22 +85,31 @@ def restored(lab, path):
         lab.exec(1, "sh", "-ec", f"rm -rf {path}; mv /run/saved {path}")
 
 
-def test_zimbras_defaults_are_errors_and_the_named_fix_needs_no_restart(lab):
-    (ldap_risk, ldap), (mariadb_risk, mariadb) = check(lab)
-    assert ldap_risk == mariadb_risk == "durability"
-    assert "olcDbNoSync: TRUE" in ldap and "ldap_db_envflags=writemap" in ldap
-    assert f"{FLUSH} = 0" in mariadb
-    for node in lab.nodes:
-        assert len(warnings(lab, node)) == 2
-        assert lab.zcsmgr(node, "status", check=False).returncode == 1
-        assert lab.news(node, "DURABILITY_IN_DOUBT")
-    assert lab.service(2)["failover"]["ready"]
+def test_zimbras_defaults_are_errors_and_the_fix_by_hand_needs_no_restart(lab):
+    with maintenance(lab):
+        make(lab, 1, *DEFAULTS, "ldap_key")
+        (ldap_risk, ldap), (mariadb_risk, mariadb) = check(lab)
+        assert ldap_risk == mariadb_risk == "durability"
+        assert "olcDbNoSync: TRUE" in ldap and "olcDbEnvFlags: nometasync" in ldap
+        assert f"{FLUSH} = 0" in mariadb and "except in maintenance mode" in mariadb
+        for node in lab.nodes:
+            assert len(warnings(lab, node)) == 2
+            assert lab.zcsmgr(node, "status", check=False).returncode == 1
+            assert lab.news(node, "DURABILITY_IN_DOUBT")
 
-    servers = lab.pids(1, "slapd"), lab.pids(1, "mysqld")
-    follow_fix(lab, mariadb)
+        servers = lab.pids(1, "slapd"), lab.pids(1, "mysqld")
+        assert "ldap_db_envflags=writemap" in enable_sync(lab)
+        assert check(lab) == []
     assert_clean(lab)
     assert all(servers) and (lab.pids(1, "slapd"), lab.pids(1, "mysqld")) == servers
-    assert follow_fix(lab, mariadb) == "OpenLDAP syncs each change\nMariaDB syncs each commit\n"
+    assert enable_sync(lab) == "OpenLDAP syncs each change\nMariaDB syncs each commit\n"
+
+
+def test_a_finding_leaves_the_status_soon_after_its_repair(lab):
+    with maintenance(lab):
+        make(lab, 1, "set_global")
+        assert only(check(lab), "durability") and warnings(lab, 2)
+    lab.until("the finding is gone", lambda: warnings(lab, 1) == warnings(lab, 2) == [], 60, 0.5)
 
 
 @pytest.mark.parametrize("edit, value", [
@@ -99,33 +118,33 @@ def test_zimbras_defaults_are_errors_and_the_named_fix_needs_no_restart(lab):
     (f"printf '[mariadb]\\nloose-{FLUSH}=2\\n[client]' >>{MY_CNF}", 2),
     (f"printf '[server]\\n{FLUSH}=0\\n' >/tmp/tuning.cnf; echo '!include /tmp/tuning.cnf' >>{MY_CNF}", 0),
 ], ids=["default", "crlf", "group", "include"])
+@pytest.mark.usefixtures("paused")
 def test_my_cnf_is_read_as_the_next_start_would_read_it(lab, edit, value):
-    lab.enable_sync(1)
     with restored(lab, MY_CNF):
         lab.as_zimbra(1, edit)
         text = only(check(lab), "durability")
         assert f"next start MariaDB will not sync each commit, so a failover loses acknowledged mail " \
                f"({FLUSH} = {value} in my.cnf)" in text
-        follow_fix(lab, text)
+        enable_sync(lab)
         assert check(lab) == []
 
 
 @pytest.mark.parametrize("change, named", [
     (f"mysql -e 'SET GLOBAL {FLUSH} = 2'", f"{FLUSH} = 2"),
-    ("zmlocalconfig -e 'ldap_db_envflags=writemap nometasync'", "ldap_db_envflags=writemap"),
+    ("zmlocalconfig -e 'ldap_db_envflags=writemap nometasync'", "(ldap_db_envflags)"),
     ("zmlocalconfig -e debug_disable_message_store_fsync=true", "debug_disable_message_store_fsync"),
 ], ids=["mariadb", "zmconfigd", "mailboxd"])
+@pytest.mark.usefixtures("paused")
 def test_a_setting_that_was_changed_later_is_found(lab, change, named):
-    lab.enable_sync(1)
     lab.as_zimbra(1, change)
     text = only(check(lab), "durability")
     assert named in text
-    follow_fix(lab, text)
+    enable_sync(lab)
     assert check(lab) == []
 
 
+@pytest.mark.usefixtures("paused")
 def test_a_flush_method_that_skips_syncs_is_found(lab):
-    lab.enable_sync(1)
     with restored(lab, MY_CNF):
         lab.as_zimbra(1, f"printf '[mysqld]\\ninnodb_flush_method = nosync\\n' >>{MY_CNF}")
         assert "innodb_flush_method = nosync" in only(check(lab), "durability")
@@ -133,7 +152,6 @@ def test_a_flush_method_that_skips_syncs_is_found(lab):
 
 
 def test_a_volume_may_have_an_accent_in_its_path(lab):
-    lab.enable_sync(1)
     lab.as_zimbra(1, "mkdir /opt/zimbra/archivé; LC_ALL=C.UTF-8 mysql --default-character-set=utf8 -e \""
                      "UPDATE zimbra.volume SET path = '/opt/zimbra/archivé' WHERE type = 10\"")
     assert_clean(lab)
@@ -149,7 +167,6 @@ def test_a_server_that_cannot_be_asked_has_not_passed(lab):
 
 @pytest.mark.parametrize("name", ["index", "store/9", "data/postfix/spool/hold"])
 def test_a_link_to_the_nodes_own_disk_is_an_error(lab, name):
-    lab.enable_sync(1)
     path = f"/opt/zimbra/{name}"
     lab.exec(1, "mkdir", "-p", path, "/srv/linked")
     with restored(lab, path):
@@ -161,14 +178,12 @@ def test_a_link_to_the_nodes_own_disk_is_an_error(lab, name):
 
 def test_enabling_sync_again_touches_no_file(lab):
     changed = ("stat", "-c", "%i %z", "/opt/zimbra/conf/localconfig.xml", MY_CNF)
-    lab.enable_sync(1)
     before = lab.exec(1, *changed).stdout
-    lab.enable_sync(1)
+    enable_sync(lab)
     assert lab.exec(1, *changed).stdout == before
 
 
 def test_a_volume_on_the_nodes_own_disk_is_an_error_until_it_is_moved_as_the_manual_says(lab):
-    lab.enable_sync(1)
     lab.exec(1, "install", "-d", "-o", "zimbra", "/srv/store2")
     lab.as_zimbra(1, "zmvolume -a -n second -t primaryMessage -p /srv/store2")
     assert "Volume second is in /srv/store2, which is not replicated" in only(check(lab), "local-data")
@@ -201,7 +216,6 @@ def issue_certificate(lab, days, issuer_days, common_name="zcs-ha.got.com", othe
 
 def test_the_certificate_of_a_replica_need_not_name_its_master(lab):
     """The replica's master is this slapd too, by its address."""
-    lab.enable_sync(1)
     lab.as_zimbra(1, "zmlocalconfig -e ldap_is_master=false ldap_master_url=ldap://172.17.18.190:389")
     try:
         assert check(lab) == []
@@ -210,7 +224,6 @@ def test_the_certificate_of_a_replica_need_not_name_its_master(lab):
 
 
 def test_a_certificate_is_verified_as_zmcontrol_does(lab):
-    lab.enable_sync(1)
     issue_certificate(lab, 900, 900, "mail.got.com", "mail.got.com")
     assert "is not for zcs-ha.got.com" in only(check(lab), "start")
     assert_moves_are_refused(lab, "is not for")
@@ -232,7 +245,6 @@ def test_a_certificate_is_verified_as_zmcontrol_does(lab):
 
 
 def test_a_certificate_is_a_warning_weeks_ahead_and_an_obstacle_once_it_has_expired(lab):
-    lab.enable_sync(1)
     lab.as_zimbra(1, "zmlocalconfig -e ldap_starttls_supported=1; "
                      "zmlocalconfig -e zimbra_require_interprocess_security=1")
     issue_certificate(lab, 30, 900)

@@ -30,10 +30,9 @@ def kind():
 
 
 @pytest.fixture(scope="module", autouse=True)
-def syncs(built):
+def runs(built):
     built.wait_active(1, seconds=PATIENCE_S)
     built.wait_sync()
-    built.enable_sync(1)
 
 
 @pytest.fixture

@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What Zimbra has acknowledged, after a power cut and a failover. Each test with a fix has a control
-without it, which must lose data. They run in this order, since a fix stays in force."""
+"""What Zimbra has acknowledged, after a power cut and a failover. Each repair has a control without it, which
+must lose data. The tests run in this order."""
 
 import os
-import uuid
 
 import pytest
 
-from support.lab.reloading import distribute, exchange_heartbeats
-from support.zimbra.zimbra_clients import MailLoad, deliver, read_mailbox
+from support.lab.watched import NAMES
+from support.zimbra.unsynced import (DEFAULTS, PATIENCE_S, losses, make, ready_to_fail_over, wait_fine,
+                                     wait_shown)
+from support.zimbra.zimbra_clients import MailLoad
 from support.zimbra.zimbra_cluster import STORE2, ZimbraCluster
 
-PATIENCE_S = 300
 # InnoDB writes its log once a second, and the kernel commits a file system's journal by itself.
 # Either may happen between an acknowledgement and the power cut.
 CONTROL_CUTS = 5
@@ -30,73 +30,62 @@ def _built(request):
         lab.down()
 
 
-def ready_to_fail_over(lab):
-    """Returns the active node."""
-    lab.restore()
-    lab.wait_settled()
-    lab.wait_sync(seconds=120)
-    exchange_heartbeats(lab)
-    read_mailbox(lab)
-    return lab.wait_holder(seconds=PATIENCE_S)
+def assert_loses(lab, expected, endanger):
+    """endanger(node) creates the danger on the active node."""
+    def cut_power(node):
+        lab.crash(node)
+        lab.set_knob("hold-zmlocalconfig", False)
 
-
-def losses_in_a_power_cut(lab, node):
-    """Creates an account, delivers mail, and cuts the power right after the last 250."""
-    account = f"{uuid.uuid4().hex}@got.com"
-    lab.as_zimbra(node, f"zmprov ca {account} secret")
-    names = [uuid.uuid4().hex for _ in range(3)]
-    assert [deliver(lab, name) for name in names] == [250] * len(names)
-    lab.crash(node)
-
-    lab.wait_active(3 - node, seconds=PATIENCE_S)
-    readable = {mail["X-Name"] for mail in read_mailbox(lab)}
-    found = lab.as_zimbra(3 - node, f"zmprov ga {account}", check=False)
-    assert found.returncode == 0 or "NO_SUCH_ACCOUNT" in found.stderr
-    return {kind for kind, is_lost in (("mail", set(names) - readable), ("account", found.returncode))
-            if is_lost}
-
-
-def assert_loses(lab, expected):
     lost = set()
     for _ in range(CONTROL_CUTS):
-        lost |= losses_in_a_power_cut(lab, ready_to_fail_over(lab))
+        node = ready_to_fail_over(lab)
+        endanger(node)
+        lost |= losses(lab, node, cut_power)
         if lost >= expected:
             break
     assert lost == expected
 
 
-def test_zimbras_defaults_lose_mail_and_an_account(built):
-    assert_loses(built, {"mail", "account"})
-
-
-def test_nothing_is_lost_right_after_enable_sync(built):
+def test_nothing_is_lost_right_after_the_first_start(built):
     node = ready_to_fail_over(built)
-    built.enable_sync(node)
     with MailLoad(built, 8) as mails:
         mails.wait_flowing()
-        assert losses_in_a_power_cut(built, node) == set()
+        assert losses(built, node, built.crash) == set()
     assert mails.count(3 - node).lost == 0
+
+
+def test_zimbras_defaults_lose_mail_and_an_account_while_the_repair_hangs(built):
+    """The failover does not wait for that repair."""
+    def endanger(node):
+        built.set_knob("hold-zmlocalconfig")
+        make(built, node, *DEFAULTS)
+
+    assert_loses(built, {"mail", "account"}, endanger)
 
 
 def test_a_change_of_localconfig_survives_a_power_cut(built):
     """Without zcsmgr's sync, XFS leaves the file empty."""
     node = ready_to_fail_over(built)
     built.as_zimbra(node, "zmlocalconfig -e zimbra_session_limit_imap=60")
-    assert losses_in_a_power_cut(built, node) == set()
+    assert losses(built, node, built.crash) == set()
     assert "60" in built.as_zimbra(3 - node, "zmlocalconfig zimbra_session_limit_imap").stdout
 
 
-def test_a_volume_on_its_own_file_system_needs_dirsync(built):
-    """These power cuts also show that the fix holds after a start."""
+def test_a_volume_on_its_own_file_system_gets_dirsync(built):
     node = ready_to_fail_over(built)
-    built.enable_sync(node)
+    assert "dirsync" not in built.exec(node, "findmnt", "-no", "OPTIONS", "/opt/zimbra").stdout
     built.as_zimbra(node, f"zmvolume -a -n second -t primaryMessage -p {STORE2} && zmvolume -sc -id 3")
-    assert_loses(built, {"mail"})
+    assert losses(built, node, built.crash) == set()
+    wait_fine(built, ready_to_fail_over(built))
 
-    ready_to_fail_over(built)
-    built.zcsmgr(1, "stop", "zimbra", timeout=PATIENCE_S)
-    built.store2 = "dirsync"
-    distribute(built, built.zcsmgr_conf())
-    built.zcsmgr(1, "reload")
-    built.zcsmgr(1, "start", "zimbra", timeout=PATIENCE_S)
-    assert losses_in_a_power_cut(built, ready_to_fail_over(built)) == set()
+
+def test_that_volume_loses_mail_if_it_was_mounted_by_hand(built):
+    def endanger(node):
+        built.zcsmgr(node, "stop", "zimbra", timeout=PATIENCE_S)
+        built.zcsmgr(node, "start", "zimbra", "--until", "filesystem", "--on", NAMES[node - 1])
+        built.exec(node, "mount", "/dev/drbd1", STORE2)
+        built.zcsmgr(node, "start", "zimbra", timeout=PATIENCE_S)
+        wait_shown(built, "Volume second is on a second file system without `dirsync`")
+        assert ready_to_fail_over(built) == node
+
+    assert_loses(built, {"mail"}, endanger)

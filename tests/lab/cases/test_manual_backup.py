@@ -41,10 +41,8 @@ def with_mailbox(line):
     return line.replace("test@example.com", "bob@got.com")
 
 
-def test_syncing_is_enabled(lab):
-    assert "zimbra-enable-sync" in lab.enter(ACTIVE, "zcsmgr check", codes=[1, 2])
-    lab.enter(ACTIVE, "/usr/libexec/zcsmgr/zimbra-enable-sync")
-    assert "zimbra-enable-sync" not in lab.enter(ACTIVE, "zcsmgr check", codes=[0, 1])
+def test_zimbra_syncs_unasked(lab):
+    assert "a failover loses" not in " ".join(lab.enter(ACTIVE, "zcsmgr check", codes=[0, 1]).split())
 
 
 def test_zimbras_own_tools_are_used(lab):

@@ -142,9 +142,11 @@ def test_a_file_system_without_a_journal_is_an_obstacle(hosts):
 
 def test_a_flush_method_that_setup_cannot_change_is_an_obstacle(hosts):
     serve(hosts)
-    write(path(hosts.here, "/opt/zimbra/common/bin/mysql"), "#!/bin/sh\necho nosync\n", 0o755)
+    answer = "innodb_flush_method nosync"
+    write(path(hosts.here, "/opt/zimbra/common/bin/mysql"), f"#!/bin/sh\necho {answer}\n", 0o755)
     hosts.here.shell("echo export mysql_mycnf=/dev/null >>/opt/zimbra/bin/zmshutil")
-    assert "MariaDB skips syncs" in by_check(hosts.setup(f"{hosts.adopt} --dry-run", 1))["adopt", "astapor"]
+    obstacle = by_check(hosts.setup(f"{hosts.adopt} --dry-run", 1))["adopt", "astapor"]
+    assert "MariaDB has started with its syncs off" in obstacle
 
 
 def test_the_nodes_are_compared_without_a_daemon(hosts):

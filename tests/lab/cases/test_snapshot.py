@@ -49,7 +49,6 @@ def test_refusals_name_the_fix_and_are_not_recorded(lab):
     assert "no logical volume" in lab.ask(STANDBY, 1, "backup", "--", "true")["text"]
     lab.exec(STANDBY, "rm", "/run/lab/lvm/plain")
     assert lab.last(STANDBY, "backup") == {}
-    lab.enable_sync(ACTIVE)
 
 
 def test_the_command_sees_every_acknowledged_mail_read_only_and_both_nodes_show_the_result(lab):

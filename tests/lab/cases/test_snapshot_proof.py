@@ -54,7 +54,6 @@ def manual(page, beginning):
 @pytest.fixture(scope="module", name="lab")
 def _lab():
     with snapshot_cluster(WithSharedDisk) as lab:
-        lab.enable_sync(ACTIVE)
         lab.store_mails(MAILS, MAILBOXES, NEWEST)
         lab.exec(STANDBY, "install", f"{SOURCE}/conf/backup", "/etc/zcsmgr")
         lab.put(STANDBY, "/etc/zcsmgr/restic-repository", lab.path("restic"))

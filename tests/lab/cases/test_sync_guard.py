@@ -1,16 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The driver repairs the settings with which Zimbra loses data, and shows what it cannot repair. No test
-here has a fault: test_durability.py and test_sync_faults.py count the mail."""
+"""The driver repairs the settings with which Zimbra loses data, and shows what it cannot repair.
+test_durability.py and test_sync_faults.py count the mail."""
 
-import contextlib
 import time
 
 import pytest
 
 from support.lab.cgroups import read
 from support.zimbra.unsynced import (DEFAULTS, FLUSH, MY_CNF, PATIENCE_S, SETTINGS, SQL, TUNING, complaint,
-                                     in_force, make, make_for_next_start, repairs, wait_fine, wait_repaired,
-                                     wait_shown)
+                                     in_force, maintenance, make, make_for_next_start, ready_to_fail_over,
+                                     repairs, unrepairable_my_cnf, wait_fine, wait_repaired, wait_shown)
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {"mode": "fencing"}
@@ -39,15 +38,6 @@ def servers(lab):
     return pids, lab.exec(1, "cat", "/opt/zimbra/log/zmmailboxd_java.pid").stdout
 
 
-@contextlib.contextmanager
-def maintenance(lab):
-    lab.zcsmgr(1, "maintenance", "on", "zimbra")
-    try:
-        yield
-    finally:
-        lab.zcsmgr(1, "maintenance", "off", "zimbra")
-
-
 def test_the_first_start_has_repaired_zimbras_defaults(lab):
     events = lab.history(1)
     active = [event["code"] for event in events].index("ACTIVE")
@@ -60,16 +50,17 @@ def test_the_first_start_has_repaired_zimbras_defaults(lab):
 
 
 def test_an_idle_monitor_starts_no_process(lab):
-    """The counters of a process include its children that have ended."""
     def work_of_children():
-        return [read(f"/proc/{pid}/stat").rpartition(")")[2].split()[8] for pid in lab.pids(1, "zcsmgr-watch")]
+        """The page faults of the children that have ended."""
+        stats = [read(f"/proc/{pid}/stat") for pid in lab.pids(1, "zcsmgr-resource")]
+        return [stat.rpartition(")")[2].split()[8] for stat in stats]
 
     def questions():
         return int(lab.as_zimbra(1, f"{SQL} \"SHOW GLOBAL STATUS LIKE 'Com_commit'\"").stdout.split()[1])
 
     before, asked = work_of_children(), questions()
     time.sleep(IDLE_S)
-    assert work_of_children() == before
+    assert before and work_of_children() == before
     assert questions() > asked
 
 
@@ -136,7 +127,7 @@ def test_an_adoption_is_done_only_when_zimbra_syncs(lab):
     lab.exec(1, "touch", "/run/lab/no-restart")
     try:
         lab.kill(1, "zcsmgrd")
-        lab.until("the monitors have ended", lambda: not lab.pids(1, "zcsmgr-watch"))
+        lab.kill(1, "zcsmgr-resource")  # its monitors
         make(lab, 1, *DEFAULTS, "ldap_key")
     finally:
         lab.exec(1, "rm", "/run/lab/no-restart")
@@ -144,22 +135,19 @@ def test_an_adoption_is_done_only_when_zimbra_syncs(lab):
     lab.wait_active(1)
     assert in_force(lab, 1) == []
     codes = [event["code"] for event in lab.news(1)]
-    assert "SETTING_REPAIRED" not in codes[codes.index("PROBED_UP"):]
+    assert "SETTING_REPAIRED" in codes and "SETTING_REPAIRED" not in codes[codes.index("PROBED_UP"):]
     assert servers(lab) == before
 
 
-def test_a_failed_repair_is_shown_and_retried(lab):
-    with maintenance(lab):
-        make(lab, 1, "my_cnf", "set_global")
-        lab.exec(1, "chattr", "+i", MY_CNF)
-    try:
+def test_a_failed_repair_is_shown_and_retried_and_prevents_no_failover(lab):
+    with unrepairable_my_cnf(lab, 1):
         wait_shown(lab, f"cannot change {MY_CNF}; set {FLUSH} = 1 there by hand")
-        assert in_force(lab, 1, "my_cnf", "set_global") == ["my_cnf"]
-        lab.zcsmgr(1, "restart", "zimbra", timeout=PATIENCE_S)
-        assert in_force(lab, 1, "my_cnf", "set_global") == ["my_cnf"]
-        wait_shown(lab, f"cannot change {MY_CNF}")
-    finally:
-        lab.exec(1, "chattr", "-i", MY_CNF)
+        lab.crash(ready_to_fail_over(lab))
+        lab.wait_active(2, seconds=PATIENCE_S)
+        assert in_force(lab, 2, "my_cnf", "set_global") == ["my_cnf"]
+        assert f"cannot change {MY_CNF}" in complaint(lab, 2)
+        ready_to_fail_over(lab)
+        lab.zcsmgr(2, "move", "zimbra", "astapor", timeout=PATIENCE_S)
     wait_repaired(lab, 1, "my_cnf")
 
 
@@ -189,11 +177,11 @@ def test_a_mariadb_that_has_started_with_nosync_is_shown_until_its_restart(lab):
     with maintenance(lab):
         make(lab, 1, "flush_method")
         lab.as_zimbra(1, "mysql.server restart")
+        wait_shown(lab, "MariaDB has started with its syncs off")
     before = servers(lab)
-    wait_shown(lab, "MariaDB has started with its syncs off")
     assert "`zmcontrol restart`" in lab.zcsmgr(1, "check", check=False, timeout=PATIENCE_S).stdout
     lab.until("my.cnf is repaired", lambda: SETTINGS["flush_method"].logged in repairs(lab, 1), PATIENCE_S)
-    assert servers(lab) == before
+    assert servers(lab) == before and "MariaDB has started" in complaint(lab, 1)
     lab.as_zimbra(1, "zmcontrol restart")
     wait_fine(lab, 1)
     assert in_force(lab, 1) == []

@@ -61,7 +61,7 @@ def kind():
 @pytest.fixture(scope="module")
 def admin(built):
     built.wait_active(1, seconds=300)
-    built.zcsmgr(1, "maintenance", "on", "zimbra")
+    built.zcsmgr(1, "start", "zimbra", "--until", "address")  # Zimbra runs on, without a monitor
     return Administrator(built)
 
 
@@ -78,6 +78,7 @@ def lab(admin):
 
 def test_zmcontrol_launches_25_jvms_before_smtp(admin):
     steps = [(event.kind, event.name) for event in admin.first_start]
+    steps = steps[steps.index(("call", "zmcontrol")):]
     for server, jvms in (("nginx", 20), ("postfix", 25)):
         assert sum(kind == "jvm" for kind, _ in steps[:steps.index(("launch", server))]) == jvms
 
@@ -283,17 +284,16 @@ def test_zmconfigd_takes_slapds_flags_from_localconfig(lab, admin):
         return admin.run("ldapsearch -xLLL -H ldapi:/// -D cn=config -b 'olcDatabase={2}mdb,cn=config' "
                          '-w "$(zmlocalconfig -s -m nokey ldap_root_password)" | grep EnvFlags').split()[1:]
 
+    admin.run("zmlocalconfig -u ldap_db_envflags; zmconfigdctl restart")
     assert flags() == ["writemap", "nometasync"]
     admin.run("zmlocalconfig -e ldap_db_envflags=writemap")
     admin.wake_zmconfigd()
     assert flags() == ["writemap"]
-    admin.run("zmlocalconfig -u ldap_db_envflags; zmconfigdctl restart")
-    assert flags() == ["writemap", "nometasync"]
 
 
 def test_asking_mysqld_for_its_settings_launches_nothing(lab, admin):
     shown = admin.run("mysqld --defaults-file=$HOME/conf/my.cnf --help --verbose")
-    assert re.search(r"^innodb-flush-log-at-trx-commit +0$", shown, re.M) and not lab.events(1, "launch")
+    assert re.search(r"^innodb-flush-log-at-trx-commit +1$", shown, re.M) and not lab.events(1, "launch")
 
 
 def test_the_stop_launches_10_jvms_and_begins_with_the_mail_store(lab, admin):

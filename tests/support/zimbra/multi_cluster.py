@@ -73,7 +73,6 @@ def multi_cluster(kind: type[MultiCluster] = MultiCluster, **options: Any) -> It
     try:
         lab.wait_active(1, seconds=PATIENCE_S)
         lab.wait_sync(seconds=PATIENCE_S)
-        lab.enable_sync(1)
         lab.mark()
         lab.clear_events()
         yield lab

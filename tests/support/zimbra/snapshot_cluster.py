@@ -47,7 +47,7 @@ class SnapshotCluster(ZimbraCluster):
 
     def store_mails(self, mails, mailboxes, newest):
         script = f"python3 -B /opt/zimbra/lab/fill_store.py {mails} {mailboxes} {newest}"
-        self.exec(ACTIVE, *self._login(script), timeout=3600)
+        self.exec(ACTIVE, *self.login(script), timeout=3600)
 
     def leftovers(self, node):
         return self.exec(node, "sh", "-c", f"ls /dev/vg0/zcsmgr* {RECORDS}/under-way; pgrep -fa '^sleep 611';"

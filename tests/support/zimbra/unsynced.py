@@ -2,11 +2,13 @@
 """The settings with which the full stand-in loses data: how an administrator makes them, whether they are in
 force, and what a fault then loses. It asks the servers and reads the files, and never asks zcsmgr."""
 
+import contextlib
 import json
 import uuid
-from typing import Callable, NamedTuple
+from typing import Callable, Iterator, NamedTuple
 
 from support.lab.reloading import exchange_heartbeats
+from support.lab.watched import NAMES
 from support.zimbra.zimbra_clients import deliver, read_mailbox
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
@@ -91,14 +93,36 @@ def make(lab: ZimbraCluster, node: int, *names: str) -> None:
 def make_for_next_start(lab: ZimbraCluster, node: int, *names: str) -> None:
     """Leaves Zimbra stopped, with its disk on that node."""
     lab.zcsmgr(node, "stop", "zimbra", timeout=PATIENCE_S)
-    lab.zcsmgr(node, "start", "zimbra", "--until", "address", "--on", lab.exec(node, "hostname").stdout.strip())
+    lab.zcsmgr(node, "start", "zimbra", "--until", "address", "--on", NAMES[node - 1])
     lab.as_zimbra(node, "set -e; " + "; ".join(SETTINGS[name].stopped for name in names) + "; sync -f ~")
+
+
+@contextlib.contextmanager
+def maintenance(lab: ZimbraCluster) -> Iterator[None]:
+    lab.zcsmgr(1, "maintenance", "on", "zimbra")
+    try:
+        yield
+    finally:
+        lab.zcsmgr(1, "maintenance", "off", "zimbra")
+
+
+@contextlib.contextmanager
+def unrepairable_my_cnf(lab: ZimbraCluster, node: int) -> Iterator[None]:
+    """The file has Zimbra's default, and is immutable. The service must be on that node at the end."""
+    with maintenance(lab):
+        make(lab, node, "my_cnf")
+        lab.exec(node, "chattr", "+i", MY_CNF)
+    try:
+        yield
+    finally:
+        lab.exec(node, "chattr", "-i", MY_CNF)
 
 
 def in_force(lab: ZimbraCluster, node: int, *names: str) -> list[str]:
     """Which of those settings, or of all, are in force."""
     tests = (f"if {SETTINGS[name].is_in_force}; then echo {name}; fi" for name in names or SETTINGS)
-    return lab.as_zimbra(node, "; ".join(tests)).stdout.split()
+    servers_answer = f"{SQL} 'DO 1' && {LDAP_FLAGS} >/dev/null || exit; "
+    return lab.as_zimbra(node, servers_answer + "; ".join(tests)).stdout.split()
 
 
 def repairs(lab: ZimbraCluster, node: int) -> str:
@@ -157,7 +181,8 @@ def losses(lab: ZimbraCluster, node: int, fault: Callable[[int], object]) -> set
     which of "mail" and "account" the peer lacks after the failover."""
     user = uuid.uuid4().hex
     lab.as_zimbra(node, f"printf '%s\\n' 'dn: uid={user},ou=people,dc=got,dc=com' 'objectClass: device' "
-                        f"'objectClass: extensibleObject' 'cn: {user}' 'mail: {user}@got.com' | ldapadd {LDAP}")
+                        f"'objectClass: extensibleObject' 'cn: {user}' 'mail: {user}@got.com' | "
+                        f"ldapadd {LDAP}")
     names = [uuid.uuid4().hex for _ in range(3)]
     assert [deliver(lab, name) for name in names] == [250] * len(names)
     fault(node)

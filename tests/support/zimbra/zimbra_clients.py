@@ -21,6 +21,7 @@ from support.zimbra.zimbra_cluster import ZimbraCluster
 
 CLONE_NEWNET = 0x40000000
 CONNECT_S = 0.5  # less than TCP's first retransmission, which would blur a measurement
+DELIVERY_S = 15  # then a delivery to a node that has lost its power is given up
 NO_ANSWER = 0
 PASSWORD = "secret"
 VIRUS = "made-up-virus-of-the-zcsmgr-lab"  # mkfs_content makes clamd's signature from the same text
@@ -69,11 +70,11 @@ def send_mail(lab: ZimbraCluster, name: str = "probe", body: str = "Hello", seco
     return smtp(lab, ["MAIL FROM:<ann@got.com>", "RCPT TO:<bob@got.com>", "DATA", text], seconds)
 
 
-def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com") -> int:
+def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com", seconds: float = 60) -> int:
     """Hands a mail to mailboxd by LMTP. After a 250, Postfix would delete its copy."""
     lmtp = smtplib.LMTP(local_hostname="client.got.com")
     with contextlib.closing(lmtp):
-        lmtp.sock = connect(lab, 7025, 60)
+        lmtp.sock = connect(lab, 7025, seconds)
         lmtp.getreply()
         lmtp.ehlo()
         lmtp.mail("ann@got.com")
@@ -137,6 +138,44 @@ def queued(lab: ZimbraCluster, node: int) -> list[str]:
     """For each mail that Postfix has, the name of its queue."""
     listing = lab.postqueue(node, "-j")
     return [json.loads(line)["queue_name"] for line in listing.splitlines()]
+
+
+class Deliveries:
+    """Within `with`, mail flows to mailboxd by LMTP. No queue keeps a copy of what it has acknowledged."""
+
+    def __init__(self, lab: ZimbraCluster, mails_a_second: float) -> None:
+        self.lab, self.pause = lab, 1 / mails_a_second
+        self.acknowledged: set[str] = set()
+        self.failures = 0
+        self.ended = threading.Event()
+
+    def __enter__(self) -> "Deliveries":
+        self.thread = concurrent.futures.ThreadPoolExecutor(1)
+        self.flow = self.thread.submit(self._deliver)
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.ended.set()
+        self.thread.shutdown()
+        self.flow.result()
+
+    def _deliver(self) -> None:
+        while not self.ended.wait(self.pause):
+            name, code = uuid.uuid4().hex, NO_ANSWER
+            with contextlib.suppress(OSError):
+                code = deliver(self.lab, name, seconds=DELIVERY_S)
+            if code == 250:
+                self.acknowledged.add(name)
+            else:
+                self.failures += 1
+
+    def wait_flowing(self, seconds: float = 120) -> None:
+        before = len(self.acknowledged)
+        self.lab.until("mail is delivered", lambda: len(self.acknowledged) > before, seconds)
+
+    def lost(self) -> set[str]:
+        acknowledged = set(self.acknowledged)
+        return acknowledged - {mail.get("X-Name") for mail in read_mailbox(self.lab)}
 
 
 class Count(NamedTuple):

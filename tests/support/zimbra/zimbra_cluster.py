@@ -10,7 +10,7 @@ import subprocess
 from typing import Any, Iterator, NamedTuple, Optional
 
 from support.lab.cgroups import read
-from support.lab.cluster import BUILD, FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
+from support.lab.cluster import FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
 
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
@@ -175,23 +175,19 @@ class ZimbraCluster(Cluster):
         super().restore()
 
     def zimbra_command(self, node: int, script: str) -> list[str]:
-        return self.command(node, self._login(script))
+        return self.command(node, self.login(script))
 
     def as_zimbra(self, node: int, script: str, check: bool = True) -> "subprocess.CompletedProcess[str]":
-        return self.exec(node, *self._login(script), check=check, timeout=300)
+        return self.exec(node, *self.login(script), check=check, timeout=300)
 
     @staticmethod
-    def _login(script: str) -> list[str]:
+    def login(script: str) -> list[str]:
         return ["setpriv", "--reuid=zimbra", "--regid=zimbra", "--init-groups", "--reset-env",
                 "bash", "-lc", f"cd /; {script}"]
 
     def set_attribute(self, node: int, name: str, value: str) -> None:
         """Changes the server's entry in LDAP. +NAME adds a value, and -NAME removes one."""
         self.as_zimbra(node, f"zmprov -l ms zcs-ha.got.com {name} '{value}'")
-
-    def enable_sync(self, node: int) -> None:
-        """Runs by hand what the driver does by itself."""
-        self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300)
 
     def replace_certificate(self, node: int, days: int) -> None:
         """Gives the running slapd a certificate with so many days left; -1 is an expired one."""
