@@ -37,8 +37,8 @@ enum {
 
 /* The COMMIT releases the table even if autocommit is off. Its OK marks the end of the answer. */
 static const char *const questions[] = {
-	"SELECT @@global.innodb_flush_log_at_trx_commit, @@global.innodb_flush_method, @@datadir, "
-	"@@innodb_log_group_home_dir",
+	"SELECT @@global.innodb_flush_log_at_trx_commit, @@global.innodb_flush_method",
+	"SELECT @@datadir, @@innodb_log_group_home_dir",
 	"SELECT * FROM zimbra.volume",
 	"COMMIT",
 };
