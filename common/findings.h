@@ -13,6 +13,13 @@
  *          "timers": {each timer of a backup or a rehearsal that fits this node: is it enabled}}
  *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}
  *   REPORTS: {"astapor": HOST, ...}
+ *
+ * The checks that guard the data of one service (daemon/audit/dangers.h):
+ *
+ *   REQUEST: {"node", "service", "standby": another node runs the service,
+ *             "unarmed": the watchdog should be armed, and is not}
+ *   DANGERS: {"findings": as in HOST, "unreadable": {each object that was not checked: true},
+ *             "inputs": {DIRECTORY: [patterns of the names in it that the findings depend on]}}
  */
 #ifndef ZCSMGR_FINDINGS_H
 #define ZCSMGR_FINDINGS_H
@@ -32,6 +39,9 @@ enum {
 #define QUORUM_SERVER_FIX                                                                          \
 	"Set quorum.device.net.host to the same IP address in corosync.conf on all nodes, run "    \
 	"`corosync-cfgtool -R`, and then `systemctl restart corosync-qdevice` on each node"
+
+/* The cause of a problem that the DRBD monitor shows in the status itself. */
+#define CHECK_CAUSE_DRBD_SETTING "drbd-setting"
 
 /* The prefix of the object of a difference in `same_files`. */
 #define CHECK_SAME_FILE "file "

@@ -185,6 +185,7 @@
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started", "Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{service}: failover waits for {node} to self-fence: its lease or watchdog expires within {s} s", "") \
 	REASON(WHY_CLEARANCE_ALONE, WARNING, "{service}: failover is blocked: {node} may have the only up-to-date replica, in which case it continues without quorum and does not self-fence", "") \
+	REASON(WHY_CLEARANCE_QUORUM, WARNING, "{service}: failover is blocked: {node} may have quorum too, because Corosync's settings are unsafe or differ between the nodes", "Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_UNARMED, WARNING, "{service}: failover is blocked: the watchdog of {node} was disarmed, or may have been disarmed since the last contact", "Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}[ --accept-loss]`") \
 	REASON(WHY_CLEARANCE_RUNS, INFO, "{service}: {node} reports that it still runs some of the resources", "") \
 	REASON(WHY_FOREIGN, ERROR, "{service}: another machine answers for the VIP (resource {resource})", "Find that machine and stop it") \
@@ -202,6 +203,7 @@
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services", "Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`", "Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated", "Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down {absent} --accept-loss` gives up any writes that only the peer has") \
+	REASON(WHY_UNSAFE_DRBD, WARNING, "{service}: no automatic failover, because DRBD has been replicating with an unsafe setting", "Correct the resource file on both nodes as `zcsmgr why` shows, then run `drbdadm adjust RESOURCE` on each") \
 	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer", "Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, then `zcsmgr why`") \
 	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself", "") \
 	REASON(WHY_BOTH_OUTDATED, ERROR, "{service}: DRBD is connected, but both replicas are Outdated, as after a resync from an Outdated one", "The replicas are equal, but may lack writes that only a replaced disk had. To accept that, shut {node} down, run `zcsmgr confirm-down {node} --accept-loss` on its peer, and boot {node} once the service runs") \
@@ -242,6 +244,7 @@
 	REASON(WHY_NOT_STARTED, WARNING, "{service}: resource {resource} failed to start on {node}", "") \
 	REASON(WHY_OPTIONAL_FAILED, WARNING, "{service}: optional resource {resource} failed on {node}, and is being retried", "") \
 	REASON(WHY_COMPLAINT, WARNING, "{service}: resource {resource} on {node}", "") \
+	REASON(WHY_DRBD_SETTING, WARNING, "{service}: on {node}", "") \
 	REASON(WHY_NO_ANSWER, WARNING, "{service}: resource {resource} on {node} does not respond", "") \
 	REASON(WHY_LEFTOVER, WARNING, "{service}: resource {resource} is running on {node}, which is not the active node", "") \
 	REASON(WHY_FAILURES, NOTICE, "{service}: failure count on {node} is {n} within restart.window", "To clear it, run `zcsmgr cleanup {service}`") \
@@ -250,6 +253,7 @@
 	/* status: the cluster and its nodes */ \
 	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states", "") \
 	REASON(WHY_MANUAL, NOTICE, "manual mode: not every node has a fence agent, so failover from a lost node waits for `zcsmgr confirm-down NODE`", "") \
+	REASON(WHY_QUORUM_UNSAFE, NOTICE, "{service}: Corosync's settings are unsafe or differ between the nodes. If a node becomes unreachable, it must be fenced or confirmed down", "Run `zcsmgr check` for the fix") \
 	REASON(WHY_UNARMED, NOTICE, "{service}: the watchdog of {node} is not armed (see `zcsmgr history` there). If {node} becomes unreachable, failover may wait for `zcsmgr confirm-down {node}`", "") \
 	REASON(WHY_DEAF, ERROR, "corosync is hung on this node: no messages arrive from any node", "Run `systemctl kill --signal=KILL corosync` before this node is fenced; systemd restarts Corosync, and the services keep running") \
 	REASON(WHY_OUT, WARNING, "{node} is offline", "") \

@@ -33,6 +33,7 @@ static void take_settings(struct daemon *daemon)
 		snprintf(settings->nodes[i].name, sizeof(settings->nodes[i].name), "%s",
 			 info->nodes[i].name);
 	}
+	settings->doubted = quorum_settings_doubted(&daemon->quorum_settings);
 }
 
 /* Rereads the configuration, now that this node's name is known. On failure, returns NULL and fills
@@ -86,6 +87,7 @@ static bool open_executor(struct daemon *daemon)
 	static const struct executor_callbacks callbacks = {
 		.verdict = watches_verdict,
 		.storage = watches_storage,
+		.line = watches_drbd_problem,
 		.repair = watches_repair,
 	};
 
@@ -142,7 +144,7 @@ static void receive_status(struct daemon *daemon, uint32_t sender, const struct 
 {
 	const struct core_event tick = {.type = CORE_TICK};
 
-	quorum_server_receive(&daemon->quorum_server, sender, status->report);
+	membership_receive_report(&daemon->membership, sender, status->report);
 	if (sender == daemon->context.settings.nodeid ||
 	    !complaints_take(&daemon->complaints, sender, status))
 		return;
@@ -154,6 +156,7 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 {
 	switch (message->kind) {
 	case PEER_CHECK_REQUEST:
+		dangers_recheck(&daemon->dangers);
 		comparison_receive_request(&daemon->comparison, message->check.for_client);
 		break;
 	case PEER_CHECK_RESULT:
@@ -219,6 +222,7 @@ static void wire_callbacks(struct daemon *daemon)
 	daemon->child_owners.alerts = &daemon->alerts;
 	daemon->child_owners.agents = &daemon->agents;
 	daemon->child_owners.comparison = &daemon->comparison;
+	daemon->child_owners.dangers = &daemon->dangers;
 	daemon->child_owners.losses = &daemon->losses;
 }
 
@@ -227,6 +231,10 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 {
 	daemon->quorum_server.context = context;
 	daemon->quorum_server.info = &daemon->membership.info;
+	daemon->quorum_settings.context = context;
+	daemon->quorum_settings.info = &daemon->membership.info;
+	daemon->quorum_settings.client = &daemon->quorum_server.client;
+	daemon->membership.quorum_settings = &daemon->quorum_settings;
 	daemon->membership.context = context;
 	daemon->membership.quorum_server = &daemon->quorum_server;
 	daemon->in_force.context = context;
@@ -274,6 +282,7 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->agents.resources = &daemon->resources;
 	daemon->comparison.context = context;
 	daemon->comparison.agents = &daemon->agents;
+	dangers_open(&daemon->dangers, context, &daemon->comparison);
 	daemon->overview.context = context;
 	daemon->overview.facts = &daemon->facts;
 	daemon->overview.in_force = &daemon->in_force;
@@ -282,6 +291,7 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->overview.starts = &daemon->starts;
 	daemon->overview.membership = &daemon->membership;
 	daemon->overview.comparison = &daemon->comparison;
+	daemon->overview.dangers = &daemon->dangers;
 	daemon->overview.agents = &daemon->agents;
 	daemon->overview.alerts = &daemon->alerts;
 	daemon->overview.self_fencing = &daemon->self_fencing;
@@ -419,6 +429,7 @@ void daemon_close(struct daemon *daemon)
 	daemon->context.left = true;
 	membership_close(&daemon->membership);
 	quorum_server_forget_reports(&daemon->quorum_server);
+	quorum_settings_close(&daemon->quorum_settings);
 	in_force_close(&daemon->in_force, daemon->lifecycle.hands_over);
 	lifecycle_close(&daemon->lifecycle);
 	problems_close(&daemon->problems);
@@ -430,6 +441,7 @@ void daemon_close(struct daemon *daemon)
 	starts_close(&daemon->starts);
 	losses_close(&daemon->losses);
 	complaints_close(&daemon->complaints);
+	facts_close(&daemon->facts);
 	comparison_close(&daemon->comparison);
 	reach_close(&daemon->reach);
 	gateway_close(&daemon->gateway);
@@ -437,6 +449,7 @@ void daemon_close(struct daemon *daemon)
 	timer_disarm(daemon->context.loop, &daemon->alarm);
 	if (!worker_close(daemon->context.worker, 1000))
 		return; /* hung disk: the rest is freed when the process exits */
+	dangers_close(&daemon->dangers);
 	state_file_close(daemon->state_file);
 	journal_close(daemon->context.journal);
 	free(daemon->context.core);

@@ -38,6 +38,7 @@ struct daemon {
 
 	/* Once wired, each part is changed only by the file of its name. */
 	struct quorum_server quorum_server;
+	struct quorum_settings quorum_settings;
 	struct membership membership;
 	struct in_force in_force;
 	struct fence_memory fence_memory;
@@ -57,6 +58,7 @@ struct daemon {
 	struct self_fencing self_fencing;
 	struct lifecycle lifecycle;
 	struct comparison comparison;
+	struct dangers dangers;
 	struct agents agents;
 	struct alerts alerts;
 	struct problems problems;

@@ -10,6 +10,7 @@
 #include "field.h"
 #include "operation.h"
 #include "records.h"
+#include "risk.h"
 #include "text.h"
 #include "watches_needs.h"
 
@@ -96,9 +97,41 @@ static bool is_about_fencing(const json_t *troubles)
 	return false;
 }
 
-/* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
- * check` and in the event that is logged for each new problem. only: the findings replace just the
- * problem of that object; NULL: they replace all problems. */
+/* Appends the finding's problem, if it has one. Its text omits the fix, which is in `zcsmgr check`
+   and in the event that is logged if the problem is new. */
+static void add_problem(const struct comparison *comparison, json_t *problems,
+			const json_t *finding, bool is_logged)
+{
+	json_auto_t *problem = comparison_problem(finding);
+	const char *text = field_text(problem, "text");
+
+	if (!problem || json_array_size(problems) >= COMPARISON_TROUBLES ||
+	    is_known(problems, text))
+		return;
+	json_array_append(problems, problem);
+	if (is_logged && !is_known(comparison->shown, text))
+		records_note(comparison->context, REASON_WARNING, field_text(problem, "code"), NULL,
+			     text,
+			     field_is(finding, "text", text) ? NULL : field_text(finding, "text"));
+}
+
+/* The dangers come first, because the status has room for only a few problems. */
+static void update_shown(struct comparison *comparison)
+{
+	json_t *shown = json_array();
+
+	json_each(one, comparison->followed)
+		json_array_append(shown, one);
+	json_each(one, comparison->troubles) {
+		if (!is_known(comparison->followed, field_text(one, "text")))
+			json_array_append(shown, one);
+	}
+	json_decref(comparison->shown);
+	comparison->shown = shown;
+	console_changed(comparison->context->console);
+}
+
+/* only: the findings replace just the problem of that object; NULL: they replace all problems. */
 static void update_problems(struct comparison *comparison, const json_t *findings, const char *only)
 {
 	json_t *troubles = json_array();
@@ -107,23 +140,46 @@ static void update_problems(struct comparison *comparison, const json_t *finding
 		if (only && !field_is(one, "object", only))
 			json_array_append(troubles, one);
 	}
-	json_each(one, findings) {
-		json_auto_t *problem = comparison_problem(one);
-		const char *text = field_text(problem, "text");
-
-		if (!problem || json_array_size(troubles) >= COMPARISON_TROUBLES ||
-		    is_known(troubles, text))
-			continue;
-		json_array_append(troubles, problem);
-		if (!is_known(comparison->troubles, text))
-			records_note(comparison->context, REASON_WARNING,
-				     field_text(problem, "code"), NULL, text,
-				     field_is(one, "text", text) ? NULL : field_text(one, "text"));
-	}
+	json_each(one, findings)
+		add_problem(comparison, troubles, one, true);
 	json_decref(comparison->troubles);
 	comparison->troubles = troubles;
 	agents_verify(comparison->agents, is_about_fencing(troubles));
-	console_changed(comparison->context->console);
+	update_shown(comparison);
+}
+
+/* The text of a problem may also stand for other errors of its object. So the nodes are compared
+   again. */
+static void drop_ended(struct comparison *comparison, const json_t *followed)
+{
+	for (size_t i = json_array_size(comparison->troubles); i-- > 0;) {
+		const char *text = field_text(json_array_get(comparison->troubles, i), "text");
+
+		if (!is_known(comparison->followed, text) || is_known(followed, text))
+			continue;
+		comparison_renew(comparison);
+		json_array_remove(comparison->troubles, i);
+	}
+}
+
+/* A reload of Corosync may leave its settings unsafe or unequal for a moment. So problems.h logs
+   those only if they last. */
+void comparison_show_dangers(struct comparison *comparison, json_t *findings)
+{
+	json_t *followed;
+
+	if (json_equal(findings, comparison->dangers))
+		return;
+	followed = json_array();
+	json_each(one, findings)
+		add_problem(comparison, followed, one,
+			    !field_is(one, "risk", risk_name(RISK_PROOF)));
+	drop_ended(comparison, followed);
+	json_decref(comparison->dangers);
+	json_decref(comparison->followed);
+	comparison->dangers = json_incref(findings);
+	comparison->followed = followed;
+	update_shown(comparison);
 }
 
 /* ---- requests ------------------------------------------------------------------------------- */
@@ -304,10 +360,8 @@ void comparison_joined(struct comparison *comparison)
 
 /* ---- running zcsmgr-check ------------------------------------------------------------------- */
 
-static void on_line(void *data, uint64_t id, const char *line)
+void comparison_output_append(struct comparison_output *output, const char *line)
 {
-	struct comparison *comparison = ((struct child_owners *)data)->comparison;
-	struct comparison_output *output = &comparison->outputs[id];
 	size_t length = strlen(line);
 	char *text = realloc(output->text, output->size + length + 1);
 
@@ -316,6 +370,23 @@ static void on_line(void *data, uint64_t id, const char *line)
 	memcpy(text + output->size, line, length + 1);
 	output->text = text;
 	output->size += length;
+}
+
+json_t *comparison_output_take(struct comparison_output *output, enum outcome outcome)
+{
+	json_t *result =
+		outcome == OUTCOME_OK && output->text ? json_loads(output->text, 0, NULL) : NULL;
+
+	free(output->text);
+	*output = (struct comparison_output){0};
+	return result;
+}
+
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	struct comparison *comparison = ((struct child_owners *)data)->comparison;
+
+	comparison_output_append(&comparison->outputs[id], line);
 }
 
 /* Replaces the digest of the file that was checked by whether it differs from the one in force. */
@@ -348,14 +419,10 @@ static void end_host_check(const struct context *context, json_t *host, const ch
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct comparison *comparison = ((struct child_owners *)data)->comparison;
-	struct comparison_output *output = &comparison->outputs[id];
-	json_t *result =
-		outcome == OUTCOME_OK && output->text ? json_loads(output->text, 0, NULL) : NULL;
+	json_t *result = comparison_output_take(&comparison->outputs[id], outcome);
 	char reason[256];
 
 	text_clean(reason, sizeof(reason), text, strlen(text));
-	free(output->text);
-	*output = (struct comparison_output){0};
 	/* After OUTCOME_STUCK this is called again when the child has exited. */
 	if (id == HOST_CHECK) {
 		comparison->checks_host = outcome == OUTCOME_STUCK;
@@ -433,6 +500,9 @@ void comparison_close(struct comparison *comparison)
 	json_decref(comparison->collecting.hosts);
 	json_decref(comparison->evaluating.hosts);
 	json_decref(comparison->troubles);
+	json_decref(comparison->dangers);
+	json_decref(comparison->followed);
+	json_decref(comparison->shown);
 	free(comparison->outputs[HOST_CHECK].text);
 	free(comparison->outputs[EVALUATION].text);
 	free(comparison->outputs[RUN].text);

@@ -46,11 +46,12 @@ struct situation {
 	/* When `copy-config --apply` last wrote its record of an unfinished change; 0: it has none.
 	 */
 	double unfinished_since;
-	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
+	/* The problems of the checks (comparison.h): [{"code", "text", "object"}]. A problem
 	   that one node has reported also has "node". One with a risk (risk.h) or a file has
 	   "stops_all_nodes" instead: whether no standby could run the service. One about a fence
 	   agent has "fences": the rest of its object after CHECK_FENCING. */
 	const json_t *differences;
+	const json_t *dangers; /* this node's findings of dangers.h; NULL: none */
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;
@@ -58,7 +59,9 @@ struct situation {
 	const struct cluster_redundancy *redundancy; /* NULL: not known */
 	const char *quorum_server; /* as in struct cluster_qdevice; NULL: not known */
 	bool vote_doubted;	   /* see quorum_server_is_doubted() */
-	const json_t *starts;	   /* as in start_report.h; NULL: none */
+	const json_t *premises, *quorum_faults,
+		*quorum_differences; /* of quorum_settings.h, or NULL */
+	const json_t *starts;	     /* as in start_report.h; NULL: none */
 	uint64_t now_ms;
 	bool steady; /* leave out all times: then two texts differ only after a change */
 };
