@@ -10,7 +10,6 @@ import re
 import pytest
 
 from support.lab.cluster import SOURCE
-from support.paths import BUILD
 from support.zimbra.unsynced import DEFAULTS, FLUSH, MY_CNF, maintenance, make, wait_fine
 from support.zimbra.zimbra_cluster import ZimbraCluster
 
@@ -64,10 +63,6 @@ def assert_moves_are_refused(lab, cause):
     assert not lab.news(1, "STOPPING")
 
 
-def enable_sync(lab):
-    return lab.exec(1, str(BUILD / "bin" / "zimbra-enable-sync"), timeout=PATIENCE_S).stdout
-
-
 @pytest.fixture
 def paused(lab):
     """The driver repairs nothing during the test."""
@@ -98,11 +93,11 @@ def test_zimbras_defaults_are_errors_and_the_fix_by_hand_needs_no_restart(lab):
             assert lab.news(node, "DURABILITY_IN_DOUBT")
 
         servers = lab.pids(1, "slapd"), lab.pids(1, "mysqld")
-        assert "ldap_db_envflags=writemap" in enable_sync(lab)
+        assert "ldap_db_envflags=writemap" in lab.enable_sync(1)
         assert check(lab) == []
     assert_clean(lab)
     assert all(servers) and (lab.pids(1, "slapd"), lab.pids(1, "mysqld")) == servers
-    assert enable_sync(lab) == "OpenLDAP syncs each change\nMariaDB syncs each commit\n"
+    assert lab.enable_sync(1) == "OpenLDAP syncs each change\nMariaDB syncs each commit\n"
 
 
 def test_a_finding_leaves_the_status_soon_after_its_repair(lab):
@@ -125,7 +120,7 @@ def test_my_cnf_is_read_as_the_next_start_would_read_it(lab, edit, value):
         text = only(check(lab), "durability")
         assert f"next start MariaDB will not sync each commit, so a failover loses acknowledged mail " \
                f"({FLUSH} = {value} in my.cnf)" in text
-        enable_sync(lab)
+        lab.enable_sync(1)
         assert check(lab) == []
 
 
@@ -139,7 +134,7 @@ def test_a_setting_that_was_changed_later_is_found(lab, change, named):
     lab.as_zimbra(1, change)
     text = only(check(lab), "durability")
     assert named in text
-    enable_sync(lab)
+    lab.enable_sync(1)
     assert check(lab) == []
 
 
@@ -179,7 +174,7 @@ def test_a_link_to_the_nodes_own_disk_is_an_error(lab, name):
 def test_enabling_sync_again_touches_no_file(lab):
     changed = ("stat", "-c", "%i %z", "/opt/zimbra/conf/localconfig.xml", MY_CNF)
     before = lab.exec(1, *changed).stdout
-    enable_sync(lab)
+    lab.enable_sync(1)
     assert lab.exec(1, *changed).stdout == before
 
 

@@ -10,7 +10,7 @@ import subprocess
 from typing import Any, Iterator, NamedTuple, Optional
 
 from support.lab.cgroups import read
-from support.lab.cluster import FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
+from support.lab.cluster import BUILD, FULL_ZIMBRA, PACKAGES, Cluster, require_programs, run, write
 
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
@@ -188,6 +188,10 @@ class ZimbraCluster(Cluster):
     def set_attribute(self, node: int, name: str, value: str) -> None:
         """Changes the server's entry in LDAP. +NAME adds a value, and -NAME removes one."""
         self.as_zimbra(node, f"zmprov -l ms zcs-ha.got.com {name} '{value}'")
+
+    def enable_sync(self, node: int) -> str:
+        """Runs by hand what the driver does by itself, and returns its output."""
+        return self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300).stdout
 
     def replace_certificate(self, node: int, days: int) -> None:
         """Gives the running slapd a certificate with so many days left; -1 is an expired one."""
