@@ -22,6 +22,7 @@ def test_it_is_refused_while_zimbra_does_not_sync_and_loses_nothing_afterwards(b
     built.wait_active(1, seconds=300)
     built.wait_sync()
     built.put(2, "/run/password", "secret\n")
+    built.mark()
     with unrepairable_my_cnf(built, 1):
         refused = json.loads(built.zcsmgr(2, *COMMAND, check=False, timeout=300).stdout)
     assert refused["code"] == "DURABILITY_IN_DOUBT" and "MariaDB will not sync" in refused["text"]
