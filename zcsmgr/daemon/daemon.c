@@ -88,6 +88,7 @@ static bool open_executor(struct daemon *daemon)
 		.verdict = watches_verdict,
 		.storage = watches_storage,
 		.line = watches_drbd_problem,
+		.repair = watches_repair,
 	};
 
 	daemon->context.executor = executor_open(

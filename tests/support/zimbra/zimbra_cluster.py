@@ -60,7 +60,7 @@ class ZimbraCluster(Cluster):
     def up(self, start: str = "zmcontrol", profile: str = "quick", overlay: Optional[str] = None,
            settings: str = SETTINGS, fstype: str = "ext4", store2: Optional[str] = None,
            **options: Any) -> None:
-        """Zimbra has its default settings; see enable_sync(). overlay: a directory that is copied over
+        """Zimbra is installed with its default settings. overlay: a directory that is copied over
         /opt/zimbra; settings: of the resource zimbra; store2: the mount options of an empty second DRBD
         resource at STORE2, which belongs to root."""
         require_programs("zimbra-servers", "name-server", "postfix-ldap")
@@ -175,13 +175,13 @@ class ZimbraCluster(Cluster):
         super().restore()
 
     def zimbra_command(self, node: int, script: str) -> list[str]:
-        return self.command(node, self._login(script))
+        return self.command(node, self.login(script))
 
     def as_zimbra(self, node: int, script: str, check: bool = True) -> "subprocess.CompletedProcess[str]":
-        return self.exec(node, *self._login(script), check=check, timeout=300)
+        return self.exec(node, *self.login(script), check=check, timeout=300)
 
     @staticmethod
-    def _login(script: str) -> list[str]:
+    def login(script: str) -> list[str]:
         return ["setpriv", "--reuid=zimbra", "--regid=zimbra", "--init-groups", "--reset-env",
                 "bash", "-lc", f"cd /; {script}"]
 
@@ -189,9 +189,9 @@ class ZimbraCluster(Cluster):
         """Changes the server's entry in LDAP. +NAME adds a value, and -NAME removes one."""
         self.as_zimbra(node, f"zmprov -l ms zcs-ha.got.com {name} '{value}'")
 
-    def enable_sync(self, node: int) -> None:
-        """Runs the product's fix on the active node. Until then, a power cut loses mail and accounts."""
-        self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300)
+    def enable_sync(self, node: int) -> str:
+        """Runs by hand what the driver does by itself, and returns its output."""
+        return self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300).stdout
 
     def replace_certificate(self, node: int, days: int) -> None:
         """Gives the running slapd a certificate with so many days left; -1 is an expired one."""

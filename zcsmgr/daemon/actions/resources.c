@@ -288,6 +288,18 @@ static bool is_active_here(const struct context *context, int service)
 	       status.services[service].phase == PHASE_ACTIVE;
 }
 
+/* Once a resource has a monitor, that repairs its settings. */
+static bool is_adoption(const struct resources *resources, const struct core_operation *operation)
+{
+	struct core_status status;
+
+	if (operation->operation != OPERATION_PROBE ||
+	    resources->facts->of[operation->service][operation->resource].watched)
+		return false;
+	core_status(resources->context->core, monotonic_ms(), &status);
+	return !status.services[operation->service].maintenance;
+}
+
 static void launch(struct resources *resources, struct pending_action *action)
 {
 	const struct core_operation *operation = &action->operation;
@@ -301,6 +313,7 @@ static void launch(struct resources *resources, struct pending_action *action)
 		.is_active = (config->resources[resource].type == RESOURCE_ADDRESS ||
 			      operation->operation == OPERATION_PREFLIGHT) &&
 			     is_active_here(resources->context, service),
+		.is_adoption = is_adoption(resources, operation),
 		.number = operation->generation,
 	};
 	char text[128];

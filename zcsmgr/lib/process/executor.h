@@ -44,6 +44,8 @@ struct executor_callbacks {
 	void (*storage)(void *data, int service, int resource, const struct storage *storage);
 	/* A problem with DRBD's settings, or "" before a new list of them. May be NULL. */
 	void (*line)(void *data, int service, int resource, const char *line);
+	/* Operations report repairs here too. */
+	void (*repair)(void *data, int service, const char *text);
 };
 
 /* data is passed to all callbacks, including those of the callers. node is not copied, so that
