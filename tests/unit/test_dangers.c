@@ -91,11 +91,11 @@ static bool is_found(const char *part, bool unarmed)
 static void a_local_zimbra_and_a_missing_watchdog_are_found(void **state)
 {
 	(void)state;
-	assert_false(is_found("does not fail over", false));
+	assert_false(is_found("is not on a filesystem resource", false));
 	write_config("services = ( { name = \"zimbra\"; nodes = [ \"astapor\", \"braavos\" ];\n"
 		     "  stack = ( { type = \"zimbra\"; } ); } );\n"
 		     "watchdog = { device = \"/dev/no-watchdog\"; };\n");
-	assert_true(is_found("/opt/zimbra does not fail over", false));
+	assert_true(is_found("/opt/zimbra is not on a filesystem resource", false));
 	assert_false(is_found("/dev/no-watchdog", false));
 	assert_true(is_found("/dev/no-watchdog", true));
 }

@@ -48,19 +48,25 @@ static void validate_boot_service(struct driver_report *report)
 		driver_report(report, FINDING_OK, "Zimbra is not enabled at boot");
 }
 
+bool zimbra_validate_filesystem(const struct driver_context *context, struct driver_report *report)
+{
+	if (zimbra_installed_filesystem(context))
+		return true;
+	driver_report(report, FINDING_ERROR,
+		      "%.100s is not on a filesystem resource of this service, so mail would stay "
+		      "on this node after a failover; add a filesystem resource before Zimbra",
+		      context->resource->zimbra.directory);
+	return false;
+}
+
 static void validate_directory(const struct driver_context *context, struct driver_report *report)
 {
 	const char *directory = context->resource->zimbra.directory;
-	const struct filesystem_config *filesystem = zimbra_installed_filesystem(context);
 	char why[200];
 
-	if (!filesystem) {
-		driver_report(report, FINDING_ERROR,
-			      "%.100s is not on a filesystem resource of this service, so mail "
-			      "would stay on this node after a failover; add a filesystem resource "
-			      "before Zimbra",
-			      directory);
-	} else if (zimbra_control_exists(context, why, sizeof(why))) {
+	if (!zimbra_validate_filesystem(context, report))
+		return;
+	if (zimbra_control_exists(context, why, sizeof(why))) {
 		driver_report(report, FINDING_OK, "%.100s/bin/zmcontrol exists", directory);
 	} else if (strstr(why, "not mounted")) {
 		/* The file system is mounted only on the active node. */

@@ -13,6 +13,9 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 /* The part of it that is quick, and without which a start fails: the user and the ports. */
 void zimbra_validate_preflight(struct driver_context *context, struct driver_report *report);
 
+/* The part of it that the daemon follows. Returns whether Zimbra's directory fails over. */
+bool zimbra_validate_filesystem(const struct driver_context *context, struct driver_report *report);
+
 /* Reports other servers that listen on Zimbra's ports. Call it only while Zimbra is not running on
    this node. If `checks` leaves out smtp, the node may have a mail server of its own. */
 void zimbra_port_conflicts_validate(const struct zimbra_config *zimbra,

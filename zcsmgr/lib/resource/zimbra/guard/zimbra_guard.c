@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/inotify.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "digest.h"
@@ -15,7 +16,6 @@
 #include "text.h"
 #include "zimbra_control.h"
 #include "zimbra_guard_record.h"
-#include "zimbra_installed.h"
 #include "zimbra_localconfig.h"
 #include "zimbra_timing.h"
 #include "zimbra_validate_data.h"
@@ -294,11 +294,6 @@ void zimbra_guard_examine(const struct zimbra_guard_request *request,
 	result->is_unsynced = has_line("unsynced");
 	result->has_failed = has_failed();
 	take_failure(&examination);
-	if (!zimbra_installed_filesystem(request->context))
-		driver_report_risk(
-			&examination.report, FINDING_ERROR, RISK_DURABILITY,
-			"Zimbra is not on a filesystem resource of this service, so mail "
-			"would stay on this node after a failover");
 	zimbra_validate_data_lines(request->context, &examination.report, record.lines, watch_data);
 	result->has_local_data = examination.worst == LOCAL_DATA;
 	text_clean(result->text, sizeof(result->text), result->text, strlen(result->text));
