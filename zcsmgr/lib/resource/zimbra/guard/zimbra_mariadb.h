@@ -3,6 +3,9 @@
  * Notices changes in the running MariaDB, without a fork: `SET GLOBAL` and a new volume change no
  * file that could be watched. It asks for the sync options, the data directories and the table of
  * volumes, and returns only a digest of the answer. The script zimbra-guard judges the values.
+ *
+ * Zimbra's own client cannot do this: while it ran, it would keep the file system busy. And the
+ * system's client library would install a second configuration of MariaDB beside Zimbra's.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_MARIADB_H
 #define ZCSMGR_RESOURCE_ZIMBRA_MARIADB_H
