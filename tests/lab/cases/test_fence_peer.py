@@ -62,8 +62,7 @@ def test_the_history_stays_true_while_the_drbd_monitor_is_restarted(lab, mail):
     lab.bmc_unplug(2)
     lab.crash(2)
     until("I/O is suspended", lambda: lab.storage(1).get("suspended"))
-    stream, = [pid for pid in lab.pids(1, "drbdsetup")
-               if read(f"/proc/{pid}/cmdline", "") == "drbdsetup\0events2\0optzimbra\0"]
+    stream, = lab.drbd_streams(1)
     os.kill(stream, signal.SIGKILL)
     until("the monitor has ended", lambda: "restarting it" in read(lab.node_path(1, "zcsmgrd.log")))
     until("a new monitor reports", lambda: lab.storage(1))

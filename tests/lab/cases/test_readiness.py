@@ -17,7 +17,11 @@ LAB = {"mode": "fencing"}
 
 @pytest.fixture
 def told(lab: Cluster) -> Iterator[Told]:
+    """The reload starts new monitors, which would bring up a disk that a test has just taken down."""
+    before = {node: set(lab.drbd_streams(node)) for node in lab.nodes}
     with telling(lab) as hook:
+        until("the new monitors follow DRBD",
+              lambda: all(set(lab.drbd_streams(node)) - before[node] for node in lab.nodes))
         yield hook
 
 

@@ -221,6 +221,11 @@ class Cluster(Watched, Faults):
         """Host pids of a program in the node, found by its name."""
         return pids_in(self.cgroup(node), program)
 
+    def drbd_streams(self, node):
+        """Host pids of the `drbdsetup events2` that DRBD's monitor starts after its bring-up."""
+        return [pid for pid in self.pids(node, "drbdsetup")
+                if read(f"/proc/{pid}/cmdline", "") == "drbdsetup\0events2\0optzimbra\0"]
+
     def kill(self, node, program, number=signal.SIGKILL):
         pids = self.pids(node, program)
         if not pids:

@@ -528,14 +528,26 @@ static int round_once(struct watch *watch)
 	return send_keepalive(watch, now);
 }
 
-/* If the module is not loaded, there can be no event stream. `drbdadm up` loads it. */
-static void prepare(struct watch *watch)
+/*
+ * If the module is not loaded, there can be no event stream. `drbdadm up` loads it. The settings
+ * are checked before the bring-up, so that the resource file counts until the kernel has its
+ * options. The state is queried first, so that a disk that the operator detaches meanwhile stays
+ * detached.
+ */
+static int prepare(struct watch *watch)
 {
+	bool is_known;
+
 	limit_time(watch);
-	if (drbd_disk_query(watch->context, &watch->disk))
+	is_known = drbd_disk_query(watch->context, &watch->disk);
+	if (drbd_settings_watch_follow(&watch->settings, watch->context) != 0)
+		return -1;
+	limit_time(watch);
+	if (is_known)
 		bring_up(watch, monotonic_ms());
 	drbd_split_brain_end_discard(watch->context);
 	drbd_disk_init(&watch->disk, watch->context);
+	return 0;
 }
 
 void drbd_watch(struct driver_context *context)
@@ -544,12 +556,7 @@ void drbd_watch(struct driver_context *context)
 
 	watch.context = context;
 	watch.up_pause_ms = UP_FIRST_MS;
-	/* Before the bring-up, so that the resource file counts until the kernel has its options.
-	 */
-	if (drbd_settings_watch_follow(&watch.settings, context) != 0)
-		return;
-	prepare(&watch);
-	if (open_stream(&watch) != 0)
+	if (prepare(&watch) != 0 || open_stream(&watch) != 0)
 		return;
 	while (round_once(&watch) == 0)
 		;
