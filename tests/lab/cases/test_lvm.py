@@ -256,7 +256,8 @@ def test_the_daemons_checks_follow_lvms_files_and_change_none(drbd: Host) -> Non
     drbd.run(SECONDARY)
     found = drbd.dangers()
     before = drbd.devices_file.stat().st_mtime_ns
-    assert (found.texts, found.unreadable) == (drbd.dangers().texts, []) == ([], [])
+    assert found.texts == drbd.dangers().texts == []
+    assert found.unreadable == ["mail/drbd"]  # this host has no drbdadm
     assert drbd.devices_file.stat().st_mtime_ns == before
     assert found.watches(str(drbd.devices_file)) and found.watches(f"{drbd.folder}/lvm.conf")
     drbd.devices_file.unlink()

@@ -48,6 +48,8 @@ class Host:
             os.mkdir(os.path.join(self.folder, name))
         self._write_users()
         self.program = shutil.copy(RESOURCE_PROGRAM, self.folder)
+        os.symlink(os.path.join(os.path.abspath(cluster.BUILD), "bin", "zimbra-guard"),
+                   os.path.join(self.folder, "zimbra-guard"))
         self.holder = subprocess.Popen(
             ["setpriv", "--pdeathsig", "KILL", "unshare", *self.kinds, "--fork",
              "--kill-child=KILL", "bash", "-euc", INIT, "init", self.folder],
