@@ -3,11 +3,11 @@
 with each setting that would, made before a start or later, in a power cut and in a partition."""
 
 import contextlib
+import os
 import subprocess
 
 import pytest
 
-from support.lab.cluster import write
 from support.lab.shipped import RECOMMENDED
 from support.zimbra.unsynced import (PATIENCE_S, SETTINGS, in_force, losses, maintenance, make,
                                      make_for_next_start, ready_to_fail_over, wait_repaired)
@@ -16,6 +16,7 @@ from support.zimbra.zimbra_cluster import ZimbraCluster
 
 LAB = {**RECOMMENDED, "settings": ""}
 MAILS_A_SECOND = 10
+HOLD = "hold-zmstatctl-start"  # zmcontrol's last step
 AT_START = [name for name, setting in SETTINGS.items() if setting.stopped]
 
 
@@ -46,19 +47,22 @@ def assert_loses_nothing(lab, node, fault):
 def test_mail_is_safe_even_before_the_start_is_done(built, names, fault):
     node = ready_to_fail_over(built)
     make_for_next_start(built, node, *names)
+    built.zcsmgr(node, "stop", "zimbra")  # or the service would return to that node when it is back
     built.wait_sync()
     built.clear_events()
-    write(built.node_path(node, "knobs", "hold-zmstatctl-start"), "")  # zmcontrol's last step, on this node
+    built.set_knob(HOLD)
     command = built.command(node, ["zcsmgr", "start", "zimbra"])
     with subprocess.Popen(command, stdin=subprocess.DEVNULL) as start:
         try:
-            built.wait_event(node, "held", "zmstatctl-start", PATIENCE_S)
+            node, = built.until("the start is held",
+                                lambda: [one for one in built.nodes if built.events(one, "held")], PATIENCE_S)
+            os.unlink(built.node_path(3 - node, "knobs", HOLD))
             read_mailbox(built)
             assert built.service(node)["phase"] == "starting"
             assert_loses_nothing(built, node, fault)
         finally:
             start.kill()
-            built.set_knob("hold-zmstatctl-start", False)
+            built.set_knob(HOLD, False)
 
 
 @pytest.mark.parametrize("names", cases(SETTINGS))
