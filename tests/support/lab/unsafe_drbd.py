@@ -98,8 +98,9 @@ def wait_no_failover(lab):
 
 
 def wait_standby_declines(lab, standby):
-    """Until the standby has confirmed that the active node is off, after which it would take over."""
-    lab.until("the active node was fenced", lambda: lab.news(standby, "FENCED"), 180, 0.2)
+    """Until the standby has confirmed that the active node is off, after which it would take over. The
+    event log cannot tell: it leaves out an event that was repeated 20 times."""
+    lab.until("the active node was fenced", lambda: lab.is_told(standby, "it was fenced"), 180, 0.2)
     assert not lab.service(standby)["nodes"][standby - 1]["current"]
     assert not lab.facts(standby)["primary"]
 
