@@ -3,11 +3,11 @@
 with each setting that would, made before a start or later, in a power cut and in a partition."""
 
 import contextlib
-import os
 import subprocess
 
 import pytest
 
+from support.lab.cluster import write
 from support.lab.shipped import RECOMMENDED
 from support.zimbra.unsynced import (PATIENCE_S, SETTINGS, in_force, losses, maintenance, make,
                                      make_for_next_start, ready_to_fail_over, wait_repaired)
@@ -40,26 +40,29 @@ def assert_loses_nothing(lab, node, fault):
         mails.wait_flowing()
         assert losses(lab, node, fault) == set()
     assert mails.lost() == set()
-    assert in_force(lab, 3 - node) == []
+    assert in_force(lab, lab.wait_holder()) == []
 
 
 @pytest.mark.parametrize("names", cases(AT_START))
 def test_mail_is_safe_even_before_the_start_is_done(built, names, fault):
     node = ready_to_fail_over(built)
     make_for_next_start(built, node, *names)
-    built.zcsmgr(node, "stop", "zimbra")  # or the service would return to that node when it is back
     built.wait_sync()
     built.clear_events()
-    built.set_knob(HOLD)
+    write(built.node_path(node, "knobs", HOLD), "")
+
+    def fail_and_release(node):
+        """`start --on` still names that node, so the service may return before the peer has started it."""
+        fault(node)
+        built.set_knob(HOLD, False)
+
     command = built.command(node, ["zcsmgr", "start", "zimbra"])
     with subprocess.Popen(command, stdin=subprocess.DEVNULL) as start:
         try:
-            node, = built.until("the start is held",
-                                lambda: [one for one in built.nodes if built.events(one, "held")], PATIENCE_S)
-            os.unlink(built.node_path(3 - node, "knobs", HOLD))
+            built.wait_event(node, "held", "zmstatctl-start", PATIENCE_S)
             read_mailbox(built)
             assert built.service(node)["phase"] == "starting"
-            assert_loses_nothing(built, node, fault)
+            assert_loses_nothing(built, node, fail_and_release)
         finally:
             start.kill()
             built.set_knob(HOLD, False)

@@ -187,9 +187,10 @@ def losses(lab: ZimbraCluster, node: int, fault: Callable[[int], object]) -> set
     assert [deliver(lab, name) for name in names] == [250] * len(names)
     fault(node)
 
-    lab.wait_active(3 - node, seconds=PATIENCE_S)
+    lab.until("the peer has promoted its replica", lambda: lab.facts(3 - node)["primary"], PATIENCE_S, 0.2)
+    active = lab.wait_holder(seconds=PATIENCE_S)
     readable = {mail["X-Name"] for mail in read_mailbox(lab)}
-    found = lab.as_zimbra(3 - node, f"zmprov ga {user}@got.com", check=False)
+    found = lab.as_zimbra(active, f"zmprov ga {user}@got.com", check=False)
     assert found.returncode == 0 or "NO_SUCH_ACCOUNT" in found.stderr
     return {kind for kind, is_lost in (("mail", set(names) - readable), ("account", found.returncode))
             if is_lost}
