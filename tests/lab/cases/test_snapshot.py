@@ -12,6 +12,7 @@ import pytest
 
 from support.zimbra.snapshot_cluster import (ACTIVE, PATIENCE_S, PUBLISHED_S, READ, RECORDS, STANDBY,
                                              snapshot_cluster)
+from support.zimbra.unsynced import unrepairable_my_cnf, wait_repaired
 from support.zimbra.zimbra_clients import MailLoad, deliver, read_mailbox
 
 LOGIN = ("--mailbox", "bob@got.com", "--password-file", "/etc/password")
@@ -44,7 +45,9 @@ def test_refusals_name_the_fix_and_are_not_recorded(lab):
     assert "missing or not executable" in lab.ask(STANDBY, 1, "backup", "--", "./nothing")["text"]
     assert "400 MiB free" in lab.ask(STANDBY, 1, "backup", "--force", "--size", "1G", "--", "true")["text"]
     assert lab.ask(STANDBY, 3, "backup")["code"] == "BAD_ARGUMENT"
-    assert lab.ask(STANDBY, 1, "backup", "--", "true")["code"] == "DURABILITY_IN_DOUBT"
+    with unrepairable_my_cnf(lab, ACTIVE):
+        assert lab.ask(STANDBY, 1, "backup", "--", "true")["code"] == "DURABILITY_IN_DOUBT"
+    wait_repaired(lab, ACTIVE, "my_cnf")
     lab.exec(STANDBY, "touch", "/run/lab/lvm/plain")
     assert "no logical volume" in lab.ask(STANDBY, 1, "backup", "--", "true")["text"]
     lab.exec(STANDBY, "rm", "/run/lab/lvm/plain")
@@ -266,7 +269,7 @@ def test_a_rehearsal_delivers_and_reads_a_mail_that_the_real_mailbox_never_gets(
 
 def test_without_an_mta_a_rehearsal_delivers_by_lmtp(lab):
     script = "zmprov ms zcs-ha.got.com -zimbraServiceEnabled mta && zmcontrol status"
-    answer = lab.ask(STANDBY, 0, "rehearse", *LOGIN, "--", *lab._login(script))
+    answer = lab.ask(STANDBY, 0, "rehearse", *LOGIN, "--", *lab.login(script))
     assert "delivery by Postfix, which is on another server" in answer["untested"]
 
 
