@@ -295,6 +295,7 @@ static void update_observers(struct daemon *daemon)
 	peer_macs_follow(&daemon->peer_macs, &status);
 	reach_follow(&daemon->reach, &status);
 	gateway_follow(&daemon->gateway, &status);
+	dangers_pause(&daemon->dangers, resources_are_in_preflight(&daemon->resources));
 	dangers_follow(&daemon->dangers, &situation);
 }
 

@@ -125,6 +125,15 @@ static void on_fence_line(void *data, uint64_t id, const char *line)
 
 static const struct executor_caller fence_caller = {.done = on_fenced, .line = on_fence_line};
 
+bool resources_are_in_preflight(const struct resources *resources)
+{
+	array_each(action, resources->actions, RESOURCES_ACTIONS)
+		if (action->id != 0 && !action->fence &&
+		    action->operation.operation == OPERATION_PREFLIGHT)
+			return true;
+	return false;
+}
+
 bool resources_are_fencing(const struct resources *resources)
 {
 	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)

@@ -52,6 +52,8 @@ void resources_cancel(struct resources *resources, uint64_t id);
 void resources_fence(struct resources *resources, const struct core_fence *fence);
 /* Whether a fence agent is running. */
 bool resources_are_fencing(const struct resources *resources);
+/* Whether a preflight check is running. */
+bool resources_are_in_preflight(const struct resources *resources);
 /* Call after a reload. Finds each operation's service and resource again by name, and restarts the
  * monitors. */
 void resources_reloaded(struct resources *resources, const struct config *from);

@@ -62,7 +62,8 @@ static void schedule(struct dangers *dangers)
 {
 	int next = find_next(dangers);
 
-	if (next == CORE_NONE || dangers->is_running || dangers->context->left)
+	if (next == CORE_NONE || dangers->is_running || dangers->is_paused ||
+	    dangers->context->left)
 		timer_disarm(dangers->context->loop, &dangers->timer);
 	else
 		timer_arm(dangers->context->loop, QB_LOOP_LOW, &dangers->timer,
@@ -93,6 +94,18 @@ static void cancel(struct dangers *dangers)
 	if (dangers->is_running && dangers->checked != CORE_NONE)
 		executor_cancel(dangers->context->executor, &caller, 0);
 	dangers->checked = CORE_NONE;
+}
+
+void dangers_pause(struct dangers *dangers, bool is_paused)
+{
+	if (is_paused == dangers->is_paused)
+		return;
+	dangers->is_paused = is_paused;
+	if (is_paused && dangers->is_running && dangers->checked != CORE_NONE) {
+		make_due(&dangers->services[dangers->checked], SETTLE_MS);
+		cancel(dangers);
+	}
+	schedule(dangers);
 }
 
 /* ---- the findings --------------------------------------------------------------------------- */

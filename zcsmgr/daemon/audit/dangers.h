@@ -29,7 +29,7 @@ struct dangers {
 	struct dangers_service services[CONFIG_SERVICES];
 	json_t *found;	  /* {SERVICE: [finding]} */
 	json_t *findings; /* all of them in one array, for this node's report; NULL: none */
-	bool is_running;
+	bool is_running, is_paused;
 	int checked; /* the service of the running check; CORE_NONE: its result is void */
 	struct comparison_output output;
 	struct timer timer;
@@ -39,6 +39,9 @@ void dangers_open(struct dangers *dangers, const struct context *context,
 		  struct comparison *comparison);
 /* Call after each step of the core. Schedules the checks, and shows all nodes' findings. */
 void dangers_follow(struct dangers *dangers, const struct situation *situation);
+/* Call while a preflight check runs, which could time out beside these checks on a slow node. A
+   check that is running is cancelled, and repeated after the pause. */
+void dangers_pause(struct dangers *dangers, bool is_paused);
 /* Checks all services now, as for `zcsmgr check`. */
 void dangers_recheck(struct dangers *dangers);
 /* Call when another configuration is in force. */
