@@ -73,3 +73,4 @@ def ssh_to(lab, node):
             server.shutdown(socket.SHUT_RDWR)
             thread.join()
             os.unlink(path)
+            os.unlink(lab.path("by-hand", "ssh"))

@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 from support import paths
-from support.lab import cgroups, loops, qnetd
+from support.lab import cgroups, loops, qnetd, ssh
 from support.lab.cgroups import cgroup_root, pids_in, read, write_now
 from support.lab.corosync_nodes import AUTHKEY
 from support.lab.faults import GATEWAY, OUTLETS, Faults, lan_mac
@@ -334,11 +334,11 @@ class Cluster(Watched, Faults):
         passwd = read("/etc/passwd", "").splitlines()
         group = read("/etc/group", "").splitlines()
         passwd = [line for line in passwd
-                  if line.split(":")[0] not in ("zimbra", "postfix")]
+                  if line.split(":")[0] not in ("zimbra", "postfix", "sshd")]
         group = [line for line in group
                  if line.split(":")[0] not in ("zimbra", "postfix", "postdrop", "zcsadm", "zcsview")]
         passwd += [f"zimbra:x:{ZIMBRA_ID}:{ZIMBRA_ID}::/opt/zimbra:/bin/bash",
-                   f"postfix:x:{POSTFIX_ID}:{POSTFIX_ID}::/nonexistent:/bin/false"]
+                   f"postfix:x:{POSTFIX_ID}:{POSTFIX_ID}::/nonexistent:/bin/false", ssh.ACCOUNT]
         group += [f"zimbra:x:{ZIMBRA_ID}:", f"postfix:x:{POSTFIX_ID}:", f"postdrop:x:{POSTDROP_ID}:",
                   "zcsadm:x:6995:", "zcsview:x:6996:"]
         write(f"{etc}/passwd", "\n".join(passwd) + "\n")
@@ -349,6 +349,8 @@ class Cluster(Watched, Faults):
         write(f"{etc}/corosync/corosync.conf", self.corosync_conf())
         write(f"{etc}/corosync/authkey", AUTHKEY, 0o400)
         write(f"{etc}/zcsmgr/zcsmgr.conf", self.zcsmgr_conf())
+        for name, text in ssh.files(self.path("ssh-key")).items():
+            write(f"{etc}/{name}", text, 0o600 if name == ssh.KEY else 0o644)
         write(f"{etc}/drbd.d/global_common.conf", "")  # not this host's
         for resource in self.resources:
             write(f"{etc}/drbd.d/{resource}.res", self.drbd_res(resource))
