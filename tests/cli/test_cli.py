@@ -297,11 +297,12 @@ def test_a_verb_takes_exactly_the_options_in_its_help():
     table = (HERE.parents[1] / "zcsmgr" / "cli" / "cli.c").read_text()
     rows = re.findall(r'\{"([a-z-]+)",\s+[A-Z]+,\s+offsetof\([^)]+\),\s+\{([^}]*)\}\}', table)
     assert len(rows) == table.count("offsetof(")
-    own_parser = {"setup", "replace-node", "grow", "backup", "rehearse", "verify", "zimbra-update"}
+    own_parser = {"setup", "replace-node", "grow", "backup", "rehearse", "verify", "zimbra-update",
+                  "recover-mail"}
     for verb in set(VERBS) - own_parser:
         listed = set(re.findall(r"^  (?:-h, )?--([a-z-]+) ?", run(verb, "--help").stdout, re.M))
         taken = {option for option, verbs in rows if verbs == "NULL" or f'"{verb}"' in verbs}
-        assert taken - {"version"} == listed - {"apply", "dry-run"}, verb  # --apply runs the setup program
+        assert taken - {"version", "seen"} == listed - {"apply", "dry-run"}, verb  # --apply runs the setup program
 
 
 @pytest.mark.parametrize("verb", VERBS)
@@ -951,28 +952,32 @@ def test_fence_needs_yes_without_a_terminal(server):
 # ---- recover-split-brain -----------------------------------------------------------------------
 
 SEEN = "8cd0c5ee6036105e:a1e6778831bd008a"
-LOSSES = {"seen": SEEN, "since": 1767232800, "mails": 3, "others": 2, "all": True,
-          "file": "/var/lib/zcsmgr/lost-zimbra.txt",
-          "list": [{"date": "Thu, 1 Jan 2026 03:00:00 +0100", "from": "customer@got.com",
-                    "subject": "an order", "path": "/opt/zimbra/store/0/7/msg/0/1-1.msg"}]}
-RECOVER = ("recover-split-brain", "--discard", "braavos")
+LOSSES = {"seen": SEEN}
+RECOVER = ("recover-split-brain", "--discard", "braavos", "--without-saving")
+QUESTION = {"verb": "recover-split-brain", "service": "zimbra", "node": "braavos"}
 
 
-def test_recover_shows_what_would_be_lost_and_asks_in_words(server, terminal):
+@pytest.mark.parametrize("words", [("recover-split-brain", "--discard", "braavos", "--save-to", "/srv"),
+                                   ("recover-mail", "--assign", "7=ann@example.com")])
+def test_saving_and_delivering_are_left_to_python(tmp_path, words):
+    fake_daemon(tmp_path, "python3")
+    done = subprocess.run([ZCSMGR, "--json", *words, "--yes"], env={"PATH": str(tmp_path)}, text=True,
+                          capture_output=True, timeout=DEADLINE_S, check=False)
+    assert done.stdout.split()[4:] == [words[0], "--json", *words[1:], "--yes"]
+
+
+def test_recover_without_saving_warns_and_asks_in_words(server, terminal):
     server.answers(answer_with(situations.split()))
     server.answers(OK | {"losses": LOSSES})
     server.answers(OK)
     screen = terminal("--socket", server.path, *RECOVER, "--color", "never")
     screen.expect("> ")
     seen = " ".join(screen.seen.split())
-    assert "an order /opt/zimbra/store/0/7/msg/0/1-1.msg ... and 2 more" in seen
-    assert "3 mails and 2 other files were written to that replica since 2026-01-01 02:00:00" in seen
-    assert "full list is in /var/lib/zcsmgr/lost-zimbra.txt on braavos" in seen
-    question = {"verb": "recover-split-brain", "service": "zimbra", "node": "braavos"}
-    assert server.requests == [{"verb": "status"}, question]
+    assert "Nothing is examined or saved" in seen and "only braavos has would be destroyed" in seen
+    assert server.requests == [{"verb": "status"}, QUESTION]
     screen.type("discard braavos\n")
     assert screen.end() == DONE
-    assert server.requests[2] == question | {"seen": SEEN}
+    assert server.requests[2] == QUESTION | {"seen": SEEN}
 
 
 @pytest.mark.parametrize("typed", ["\n", "y\n", "yes\n", "discard astapor\n", "\x04"])
@@ -992,7 +997,7 @@ def test_recover_without_a_terminal_shows_it_and_wants_yes(server):
     server.answers(OK | {"losses": LOSSES})
     result = run("--socket", server.path, *RECOVER)
     assert result.returncode == REFUSED
-    assert "an order" in result.stdout and "--yes" in result.stderr
+    assert "destroyed" in result.stdout and "--yes" in result.stderr
     assert len(server.requests) == 2
 
 
@@ -1006,39 +1011,34 @@ def test_recover_gives_the_same_as_data(server, options, code, result, requests)
     assert done.returncode == code
     answer = json.loads(done.stdout)
     assert answer["result"] == result
-    assert answer["losses"]["list"] == LOSSES["list"]
+    assert answer["losses"]["seen"] == SEEN
     assert answer["losses"]["storage"]["disk"]
     assert len(server.requests) == requests
 
 
-@pytest.mark.parametrize("peer_s, is_warned", [(-3600, True), (3600, False)])
-def test_recover_shows_when_each_replica_was_last_written_after_a_rollback(server, peer_s, is_warned):
-    status = situations.split()
-    status["services"][0] |= {"holder": None, "why": [{"code": "WHY_ROLLED_BACK_CHOICE"}]}
-    server.answers(answer_with(status))
-    server.answers(OK | {"losses": LOSSES | {"written": LOSSES["since"]}})
-    server.answers(OK | {"losses": LOSSES | {"written": LOSSES["since"] + peer_s}})
-    shown = " ".join(run("--socket", server.path, *RECOVER).stdout.split())
-    assert "to be discarded was last written at 2026-01-01 02:00:00" in shown
-    assert f"to be kept was last written at 2026-01-01 0{2 + peer_s // 3600}:00:00" in shown
-    assert ("about to discard the replica that was written later" in shown) == is_warned
-    assert [request.get("node") for request in server.requests] == [None, "braavos", "astapor"]
-    assert not any("seen" in request for request in server.requests)
-
-
-def test_recover_says_what_could_not_be_found_out(server):
+@pytest.mark.parametrize("found", [{"problem": "lost_mail/main.py is missing"}, {"mails": 0, "others": 0}])
+def test_recover_shows_nothing_of_the_examination_by_an_older_daemon(server, found):
     server.answers(answer_with(situations.split()))
-    server.answers(OK | {"losses": {"seen": SEEN, "problem": "no module dm-snapshot"}})
-    result = run("--socket", server.path, *RECOVER)
-    assert result.returncode == REFUSED
-    assert "Cannot list the changes: no module dm-snapshot" in " ".join(result.stdout.split())
+    server.answers(OK | {"losses": LOSSES | found})
+    server.answers(OK)
+    done = run("--socket", server.path, *RECOVER, "--json", "--yes")
+    assert done.returncode == DONE
+    assert set(json.loads(done.stdout)["losses"]) == {"seen", "storage"}
+    assert server.requests[2] == QUESTION | LOSSES
 
 
-def test_recover_counts_as_people_do(server):
+def test_recover_discards_only_the_state_that_was_saved(server):
     server.answers(answer_with(situations.split()))
-    server.answers(OK | {"losses": LOSSES | {"mails": 1, "others": 1}})
-    shown = " ".join(run("--socket", server.path, *RECOVER).stdout.split())
-    assert "1 mail and 1 other file were written to that replica" in shown
+    server.answers({"result": "refused", "code": "REFUSED_DISCARD_CHANGED", "text": "changed"})
+    assert run("--socket", server.path, *RECOVER, "--yes", "--seen", SEEN).returncode == REFUSED
+    assert server.requests == [{"verb": "status"}, QUESTION | LOSSES]
+
+
+@pytest.mark.parametrize("words", [(*RECOVER, "--save-to", "/srv"),
+                                   (*RECOVER[:3], "--login", "--without-saving")])
+def test_recover_does_not_discard_if_saving_may_be_meant(server, words):
+    assert run("--socket", server.path, *words, "--yes").returncode == USAGE
+    assert server.requests == []
 
 
 def test_recover_passes_a_refusal_on(server):
@@ -1050,7 +1050,7 @@ def test_recover_passes_a_refusal_on(server):
 
 
 def test_recover_needs_to_be_told_whose_copy(server):
-    result = run("--socket", server.path, "recover-split-brain", "zimbra", "--yes")
+    result = run("--socket", server.path, "recover-split-brain", "zimbra", "--yes", "--without-saving")
     assert result.returncode == USAGE
     assert "--discard NODE" in result.stderr
     assert server.requests == []
@@ -1116,6 +1116,8 @@ def complete(server, *words):
     (["zcsmgr", "confirm-down", "--a"], ["--accept-loss"]),
     (["zcsmgr", "crash-test", "--m"], ["--mailbox", "--move"]),
     (["zcsmgr", "recover-split-brain", "--d"], ["--discard"]),
+    (["zcsmgr", "recover-split-brain", "--save-to", "/etc/host"], glob.glob("/etc/host*")),
+    (["zcsmgr", "recover-mail", "--from", "/etc/host"], glob.glob("/etc/host*")),
     (["zcsmgr", "start", "zimbra", "--u"], ["--until"]),
     (["zcsmgr", "start", "zimbra", "--until", "a"], ["address"]),
     (["zcsmgr", "import", "/etc/host"], glob.glob("/etc/host*")),

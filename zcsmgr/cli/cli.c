@@ -49,6 +49,12 @@ static const struct row {
 	{"last", LAST, offsetof(struct cli_options, last), {"history"}},
 	{"config", TEXT, offsetof(struct cli_options, config), {"check", "alert-test", "simulate"}},
 	{"discard", TEXT, offsetof(struct cli_options, discard), {"recover-split-brain"}},
+	{"without-saving",
+	 FLAG,
+	 offsetof(struct cli_options, without_saving),
+	 {"recover-split-brain"}},
+	{"save-to", TEXT, offsetof(struct cli_options, save_to), {"recover-split-brain"}},
+	{"seen", TEXT, offsetof(struct cli_options, seen), {"recover-split-brain"}},
 	{"until", TEXT, offsetof(struct cli_options, until), {"start"}},
 	{"on", TEXT, offsetof(struct cli_options, on), {"start"}},
 	{"move", FLAG, offsetof(struct cli_options, move), {"crash-test"}},
@@ -59,7 +65,10 @@ static const struct row {
 	{"mailbox", TEXT, offsetof(struct cli_options, mailbox), {"crash-test"}},
 	{"password-file", TEXT, offsetof(struct cli_options, password_file), {"crash-test"}},
 	{"imap-user", TEXT, offsetof(struct cli_options, imap_user), {"crash-test"}},
-	{"login", TEXT, offsetof(struct cli_options, login), {"copy-config", "report"}},
+	{"login",
+	 TEXT,
+	 offsetof(struct cli_options, login),
+	 {"copy-config", "report", "recover-split-brain"}},
 };
 
 enum { ROWS = sizeof(rows) / sizeof(rows[0]) };
@@ -321,11 +330,20 @@ static enum cli_exit pass_on(const struct cli_options *options, const struct cli
 	return setup_program_verb(options, argv + 1);
 }
 
+static bool has_word(char **argv, const char *word)
+{
+	for (; *argv; argv++)
+		if (strcmp(*argv, word) == 0)
+			return true;
+	return false;
+}
+
 static bool is_for_setup_program(const struct cli_verb *verb, char **argv)
 {
-	for (; verb->run == copy_config_verb && *argv; argv++)
-		if (strcmp(*argv, "--apply") == 0)
-			return true;
+	if (verb->run == copy_config_verb)
+		return has_word(argv, "--apply");
+	if (verb->run == recover_verb)
+		return !has_word(argv, "--without-saving");
 	return verb->run == setup_program_verb;
 }
 

@@ -30,10 +30,12 @@ struct cli_options {
 	bool move;	     /* crash-test */
 	bool accept_loss;    /* confirm-down */
 	bool force;	     /* move, restart, standby, maintenance, fence, crash-test */
-	const char *discard; /* recover-split-brain */
-	const char *until;   /* start */
-	const char *on;	     /* start */
-	bool all;	     /* history */
+	bool without_saving; /* recover-split-brain, as are the next three */
+	const char *discard, *save_to;
+	const char *seen;  /* for admin/: the state of the replicas when it saved their files */
+	const char *until; /* start */
+	const char *on;	   /* start */
+	bool all;	   /* history */
 	const char *since;
 	long last;					 /* 0: not given */
 	const char *config;				 /* check */

@@ -248,18 +248,46 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr grow zimbra --to 800G\n",
 	 setup_program_verb},
 	{"recover-split-brain", "[SERVICE] --discard NODE", 0, 1, CLI_GROUP_RECOVERY,
-	 "resolve a split brain: discard one node's changes",
+	 "save one node's changes, then discard them",
 	 "In a split brain, both replicas of a service's disk were written to while they\n"
-	 "were disconnected. Each has mail that the other lacks, and the changes of one\n"
-	 "must be discarded. The command shows what would be lost on NODE: the mails,\n"
-	 "newest first, and the number of other files. If you confirm, that replica is\n"
-	 "resynced from its peer. The service keeps running.\n\n"
+	 "were disconnected, and DRBD can keep only one. The command shows the mails that\n"
+	 "only NODE has. If you confirm, it copies every file that differs to the other\n"
+	 "node, resyncs the replica on NODE, and offers to run `zcsmgr recover-mail`.\n"
+	 "If it cannot save the files, it discards nothing. The service keeps running.\n\n"
+	 "Run it on either node; it uses ssh as root. After an interruption, the same\n"
+	 "command continues.\n\n"
 	 "Options\n"
-	 "  --discard NODE     the node whose changes are discarded\n"
-	 "  --yes              do not ask for confirmation\n\n"
+	 "  --discard NODE     the node whose changes are saved and discarded\n"
+	 "  --save-to DIRECTORY\n"
+	 "                     save there, on the other node, instead of on its replica\n"
+	 "  --without-saving   destroy the changes unseen; needs neither ssh nor Python\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
+	 "  --yes              do not ask for confirmation, and deliver the saved mail\n\n"
 	 "Example\n"
 	 "  zcsmgr recover-split-brain --discard astapor\n",
 	 recover_verb},
+	{"recover-mail", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY,
+	 "deliver saved or archived mail again",
+	 "Delivers the mail that `zcsmgr recover-split-brain` has saved. Zimbra's mail\n"
+	 "goes into its owner's folder \"Recovered YYYY-MM-DD\", Maildir mail into its\n"
+	 "Maildir, and queued mail into the queue. Mail that the mailbox has is skipped,\n"
+	 "and so is mail that its owner has deleted since the split. Mail whose owner is\n"
+	 "in doubt stays a file, and is listed. It is safe to repeat the command.\n\n"
+	 "With --from, it brings back one mailbox's deleted mail from a backup. Run that\n"
+	 "on the active node.\n\n"
+	 "Options\n"
+	 "  --from DIRECTORY   where an archive is mounted or restored; needs --mailbox\n"
+	 "  --mailbox MAILBOX  only this one: an address in Zimbra, or a Maildir's path\n"
+	 "  --assign ID=ADDRESS\n"
+	 "                     the owner of a mailbox id that is in doubt; may be repeated\n"
+	 "  --with-deleted     also the mail that was deleted since the split\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
+	 "  --dry-run          only show what would be delivered\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr recover-mail\n"
+	 "  zcsmgr recover-mail --from /mnt --mailbox ann@example.com\n",
+	 setup_program_verb},
 	{"backup", "[SERVICE] -- COMMAND", 0, 1, CLI_GROUP_TESTS,
 	 "run a backup program on a snapshot of the replica",
 	 "Takes an LVM snapshot of this node's replica, and runs COMMAND with the snapshot\n"
