@@ -8,12 +8,14 @@ import ctypes
 import email
 import imaplib
 import json
+import re
 import smtplib
 import socket
 import ssl
 import threading
+import time
 import uuid
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple, Optional, Sequence
 
 from support.lab.watched import VIP
 from support.waiting import LabError
@@ -64,13 +66,15 @@ def smtp(lab: ZimbraCluster, commands: list[str], seconds: float) -> int:
         return NO_ANSWER
 
 
-def send_mail(lab: ZimbraCluster, name: str = "probe", body: str = "Hello", seconds: float = 60) -> int:
+def send_mail(lab: ZimbraCluster, name: str = "probe", body: str = "Hello", seconds: float = 60,
+              to: Sequence[str] = ("bob@got.com",)) -> int:
     """250 means that the mail was accepted."""
-    text = f"From: ann@got.com\r\nTo: bob@got.com\r\nSubject: test\r\nX-Name: {name}\r\n\r\n{body}\r\n."
-    return smtp(lab, ["MAIL FROM:<ann@got.com>", "RCPT TO:<bob@got.com>", "DATA", text], seconds)
+    text = f"From: ann@got.com\r\nTo: {', '.join(to)}\r\nSubject: test\r\nX-Name: {name}\r\n\r\n{body}\r\n."
+    return smtp(lab, ["MAIL FROM:<ann@got.com>", *(f"RCPT TO:<{one}>" for one in to), "DATA", text], seconds)
 
 
-def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com", seconds: float = 60) -> int:
+def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com", seconds: float = 60,
+            body: str = "Hello") -> int:
     """Hands a mail to mailboxd by LMTP. After a 250, Postfix would delete its copy."""
     lmtp = smtplib.LMTP(local_hostname="client.got.com")
     with contextlib.closing(lmtp):
@@ -79,7 +83,8 @@ def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com", seconds: f
         lmtp.ehlo()
         lmtp.mail("ann@got.com")
         code, _ = lmtp.rcpt(user)
-        return lmtp.data(f"Subject: {name}\r\nX-Name: {name}\r\n\r\nHello\r\n")[0] if code == 250 else code
+        text = f"Subject: {name}\r\nX-Name: {name}\r\n\r\n{body}\r\n"
+        return lmtp.data(text)[0] if code == 250 else code
 
 
 def smtp_auth(lab: ZimbraCluster, password: str = PASSWORD, seconds: float = 60) -> int:
@@ -120,6 +125,57 @@ def read_mailbox(lab: ZimbraCluster, user: str = "bob@got.com") -> list[dict[str
 
     parts = lab.until(f"the mailbox of {user} can be opened", read, 300, 0.2)
     return [dict(email.message_from_bytes(part[1])) for part in parts if isinstance(part, tuple)]
+
+
+class StoredMail(NamedTuple):
+    folder: str
+    name: str  # its header X-Name
+    received: int  # as time.time()
+    is_unread: bool
+    text: bytes
+
+
+def mail_folders(imap: Imap) -> list[str]:
+    """Zimbra also shows its address books as folders."""
+    names = [line.decode().split('"')[-2] for line in imap.list()[1] if isinstance(line, bytes)]
+    return [name for name in names if not name.endswith("Contacts")]
+
+
+def read_folders(lab: ZimbraCluster, user: str = "bob@got.com") -> list[StoredMail]:
+    """Each mail that the user can read, in any folder. It waits for mailboxd."""
+    def parse(folder: str, facts: bytes, text: bytes) -> StoredMail:
+        received = int(time.mktime(imaplib.Internaldate2tuple(facts) or time.localtime(0)))
+        name = re.search(rb"^X-Name: (.*?)\r?$", text, re.M)
+        return StoredMail(folder, name[1].decode() if name else "", received, rb"\Seen" not in facts, text)
+
+    mails: list[StoredMail] = []
+
+    def read() -> bool:
+        mails.clear()
+        with contextlib.suppress(OSError, imaplib.IMAP4.error), Imap(lab, user, port=7143) as imap:
+            for folder in mail_folders(imap):
+                imap.select(f'"{folder}"', readonly=True)
+                parts = imap.uid("FETCH", "1:*", "(FLAGS INTERNALDATE BODY.PEEK[])")[1]
+                mails.extend(parse(folder, part[0] + rest, part[1])
+                             for part, rest in zip(parts, parts[1:]) if isinstance(part, tuple))
+            return True
+        return False
+
+    lab.until(f"the mailbox of {user} can be opened", read, 300, 0.2)
+    return mails
+
+
+def delete_mail(lab: ZimbraCluster, name: str, user: str = "bob@got.com", folder: str = "INBOX") -> None:
+    """Expunges each mail whose X-Name is exactly that."""
+    with Imap(lab, user, port=7143) as imap:
+        imap.select(f'"{folder}"')
+        parts = imap.fetch("1:*", "(BODY.PEEK[HEADER])")[1]
+        numbers = [part[0].split()[0].decode() for part in parts
+                   if isinstance(part, tuple) and email.message_from_bytes(part[1])["X-Name"] == name]
+        if not numbers:
+            raise LabError(f"{user} has no mail {name} in {folder}")
+        imap.store(",".join(numbers), "+FLAGS", r"(\Deleted)")
+        imap.expunge()
 
 
 def web(lab: ZimbraCluster, seconds: float = 60) -> int:

@@ -1,32 +1,42 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""fill_store.py MAILS MAILBOXES NEWEST: stores old mails in new mailboxes, much faster than by delivery.
+"""fill_store.py MAILS MAILBOXES NEWEST: stores old mails, much faster than by delivery.
 
+MAILBOXES is a number of new mailboxes that have no account, or addresses with commas between them.
 NEWEST is the time of the newest mail; the others are a second apart."""
 
 import os
 import sys
 import uuid
 
+import accounts
 from standin import ROOT
-from store import blob_path, transaction
+from store import INBOX, MESSAGE, Mailbox, blob_path, digest, transaction
 
 
-def main(mails: int, mailboxes: int, newest: int) -> None:
+def fill(mailbox: Mailbox, numbers: range, newest: int) -> None:
     with transaction() as sql:
-        for first in range(mailboxes):
-            numbers = range(first, mails, mailboxes)
-            sql.execute("INSERT INTO mailbox (account_id, item_id_checkpoint) VALUES (%s, %s)",
-                        [str(uuid.uuid4()), 256 + len(numbers)])
-            mailbox, rows = sql.lastrowid, []
-            for uid, number in enumerate(numbers, 257):
-                blob = blob_path(f"{ROOT}/store", mailbox, uid)
-                blob.parent.mkdir(parents=True, exist_ok=True)
-                size = blob.write_bytes(f"Subject: old {number}\r\n\r\nHello\r\n".encode())
-                rows.append((mailbox, uid, 1, newest - number, size, ""))
-            sql.executemany("INSERT INTO mboxgroup1.mail_item (mailbox_id, id, locator, date, size, headers) "
-                            "VALUES (%s, %s, %s, %s, %s, %s)", rows)
+        (uid, change), rows = mailbox.allocate(sql, len(numbers)), []
+        for step, number in enumerate(numbers):
+            blob = blob_path(f"{ROOT}/store", mailbox.id, uid + step, change + step)
+            blob.parent.mkdir(parents=True, exist_ok=True)
+            text, date = f"Subject: old {number}\r\n\r\nHello\r\n".encode(), newest - number
+            blob.write_bytes(text)
+            os.utime(blob, (date, date))
+            rows.append((mailbox.id, uid + step, MESSAGE, INBOX, 1, date, len(text), digest(text),
+                         change + step, ""))
+        sql.executemany(f"INSERT INTO {mailbox.items} (mailbox_id, id, type, folder_id, locator, date, size, "
+                        f"blob_digest, mod_content, headers) VALUES ({', '.join(['%s'] * 10)})", rows)
+
+
+def main(mails: str, mailboxes: str, newest: str) -> None:
+    if mailboxes.isdigit():
+        owners = [accounts.Account(str(uuid.uuid4()), f"old{one}@got.com") for one in range(int(mailboxes))]
+    else:
+        owners = [accounts.find(name) or sys.exit(f"no account {name}") for name in mailboxes.split(",")]
+    for first, owner in enumerate(owners):
+        fill(Mailbox(owner), range(first, int(mails), len(owners)), int(newest))
     os.execvp("sync", ["sync", "--file-system", ROOT])
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(*sys.argv[1:])

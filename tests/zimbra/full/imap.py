@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""mailboxd's IMAP server. Mail is only in INBOX; the other folders are empty.
+"""mailboxd's IMAP server.
 
 As in Zimbra, a mail without its blob is counted and found, and FETCH leaves it out but answers OK."""
 
 import email
 import re
+import time
 from collections.abc import Callable, Iterator
 from typing import Optional
 
+import accounts
 import store
 from standin import Stream, send
 
-FOLDERS = ("INBOX", "Drafts", "Junk", "Sent", "Trash")
 Numbered = list[tuple[int, store.Mail]]
 
 
@@ -44,7 +45,8 @@ def section(text: bytes, name: str) -> bytes:
 
 
 def fetch_item(mail: store.Mail, text: bytes, item: str) -> bytes:
-    plain = {"UID": mail.uid, "FLAGS": f"({mail.flags})", "RFC822.SIZE": len(text)}
+    plain = {"UID": mail.uid, "FLAGS": f"({mail.flags})", "RFC822.SIZE": len(text),
+             "INTERNALDATE": time.strftime('"%d-%b-%Y %H:%M:%S +0000"', time.gmtime(mail.date))}
     if item in plain:
         return f"{item} {plain[item]}".encode()
     item = item.replace(".PEEK", "")
@@ -58,7 +60,8 @@ class Session:
         self.stream = stream
         self.mailbox: store.Mailbox
         self.state = "connected"
-        self.folder, self.is_read_only = "", True
+        self.folder: Optional[int] = None
+        self.is_read_only = True
         self.mails: list[store.Mail] = []
         self.by_uid = False
 
@@ -74,26 +77,25 @@ class Session:
     def refresh(self) -> None:
         """Announces new mail."""
         last = self.mails[-1].uid if self.mails else 0
-        if self.folder == "INBOX" and (new := [mail for mail in self.mailbox.mails() if mail.uid > last]):
+        if self.folder and (new := [mail for mail in self.mailbox.mails(self.folder) if mail.uid > last]):
             self.mails += new
             self.say(f"{len(self.mails)} EXISTS")
 
     def login(self, user: str, password: str) -> None:
-        if not (account := store.authenticate(user, password)):
+        if not (account := accounts.authenticate(user, password)):
             raise Refusal("NO LOGIN failed")
         self.mailbox, self.state = store.Mailbox(account), "authenticated"
 
     def list_folders(self, _reference: str, pattern: str) -> None:
-        for folder in FOLDERS:
+        for folder in ("INBOX" if path == "Inbox" else path for path in self.mailbox.folders()):
             if re.fullmatch(".*".join(map(re.escape, re.split("[*%]", pattern))), folder, re.I):
                 self.say(f'LIST (\\HasNoChildren) "/" "{folder}"')
 
     def select(self, folder: str, is_read_only: bool = False) -> str:
-        self.folder, self.mails, self.state = "", [], "authenticated"
-        if folder.upper() not in map(str.upper, FOLDERS):
+        self.folder, self.mails, self.state = self.mailbox.find_folder(folder), [], "authenticated"
+        if not self.folder:
             raise Refusal("NO no such folder")
-        self.folder, self.is_read_only, self.state = folder.upper(), is_read_only, "selected"
-        self.mails = self.mailbox.mails() if self.folder == "INBOX" else []
+        self.mails, self.is_read_only, self.state = self.mailbox.mails(self.folder), is_read_only, "selected"
         for line in (f"{len(self.mails)} EXISTS", "0 RECENT", r"FLAGS (\Deleted \Seen)",
                      "OK [UIDVALIDITY 1] valid", f"OK [UIDNEXT {self.mailbox.next_uid()}] next"):
             self.say(line)
@@ -120,10 +122,10 @@ class Session:
 
     def fetch(self, numbers: str, *items: str) -> None:
         wanted = dict.fromkeys([*["UID"] * self.by_uid, *map(str.upper, items)])
-        needs_blob = bool(wanted.keys() - {"UID", "FLAGS"})
+        needs_blob = bool(wanted.keys() - {"UID", "FLAGS", "INTERNALDATE"})
         for number, mail in self.chosen(numbers, self.by_uid):
             if not needs_blob or mail.blob.exists():
-                text = mail.blob.read_bytes() if needs_blob else b""
+                text = store.read_blob(mail.blob) if needs_blob else b""
                 parts = b" ".join(fetch_item(mail, text, item) for item in wanted)
                 self.stream.write(b"* %d FETCH (%s)\r\n" % (number, parts))
 
@@ -159,7 +161,7 @@ class Session:
     def close(self) -> None:
         if not self.is_read_only:
             self.remove_deleted()
-        self.folder, self.state = "", "authenticated"
+        self.folder, self.state = None, "authenticated"
 
     def commands(self) -> dict[str, Callable[..., Optional[str]]]:
         """Those that the state allows."""

@@ -11,10 +11,12 @@ from collections.abc import Callable
 from typing import Optional
 from urllib.parse import unquote
 
+import accounts
 import description
 import directory
 import imap
 import store
+from console import ADMIN_PORT
 from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
 
 LMTP, IMAP, HTTPS, AUTH = (description.listener(name)[1] for name in ("LMTP", "IMAP", "HTTPS", "AUTH"))
@@ -52,26 +54,43 @@ def read_data(stream: Stream) -> Optional[bytes]:
     return None
 
 
+def deliver(stream: Stream, sender: str, recipients: list[accounts.Account], text: bytes) -> None:
+    """As in Zimbra, the added headers have the time, and do not name the recipient."""
+    now = time.strftime("%a, %-d %b %Y %H:%M:%S +0000 (UTC)", time.gmtime())
+    trace = (f"Return-Path: <{sender}>\r\n"
+             f"Received: from {HOST} (LHLO {HOST})\r\n by {HOST} with LMTP; {now}\r\n")
+    with store.incoming(trace.encode() + text) as mail:
+        for account in recipients:
+            try:
+                store.Mailbox(account).add(mail)
+                send(stream, b"250 stored\r\n")
+            except store.OverQuota:
+                send(stream, b"552 5.2.2 Over quota\r\n")
+
+
 def converse(stream: Stream) -> None:
-    recipients: list[store.Account] = []
+    sender = ""
+    recipients: list[accounts.Account] = []
     for line in stream:
-        verb = line[:4].upper()
+        verb, address = line[:4].upper(), line.decode().partition("<")[2].partition(">")[0]
         if verb == b"QUIT":
             send(stream, b"221 bye\r\n")
             return
         if verb == b"RCPT":
-            account = store.find_account(line.decode().partition("<")[2].partition(">")[0])
-            recipients += [account] if account else []
-            send(stream, b"250 ok\r\n" if account else b"550 5.1.1 No such user here\r\n")
+            if not (account := accounts.find(address)) or account.status == "closed":
+                send(stream, b"550 5.1.1 No such user here\r\n")
+            elif account.status == "maintenance":
+                send(stream, b"450 4.2.1 Mailbox disabled, not accepting messages\r\n")
+            else:
+                recipients.append(account)
+                send(stream, b"250 ok\r\n")
         elif verb == b"DATA":
             send(stream, b"354 go on\r\n")
             if (text := read_data(stream)) is None:
                 return
-            for account in recipients:
-                store.Mailbox(account).deliver(text)
-                send(stream, b"250 stored\r\n")
+            deliver(stream, sender, recipients, text)
         else:
-            recipients = []
+            sender, recipients = address, []
             send(stream, b"250 ok\r\n")
 
 
@@ -86,10 +105,16 @@ def lmtp(stream: Stream) -> None:
 
 def http(stream: Stream) -> None:
     headers = read_headers(stream)
-    account = store.authenticate(*(unquote(headers.get(name, "")) for name in ("Auth-User", "Auth-Pass")))
+    account = accounts.authenticate(*(unquote(headers.get(key, "")) for key in ("Auth-User", "Auth-Pass")))
     send(stream, f"HTTP/1.0 200 OK\r\nAuth-Status: {'OK' if account else 'LOGIN failed'}\r\n"
          f"Auth-Server: {socket.gethostbyname(HOST)}\r\nAuth-Port: {IMAP}\r\n"
          "Content-Length: 0\r\n\r\n".encode())
+
+
+def administer(stream: Stream) -> None:
+    """zmprov calls here when it has changed an account."""
+    accounts.cache.clear()
+    http(stream)
 
 
 def bind(*ports: int) -> dict[int, socket.socket]:
@@ -121,7 +146,7 @@ def main() -> None:
     burn("mailboxd", 0, 17 / 48)
     listeners = bind(LMTP, IMAP)
     burn("mailboxd", 0, 21 / 48)
-    listeners |= bind(8080, HTTPS, 7071)  # zmmailboxdctl waits only for 8080
+    listeners |= bind(8080, HTTPS, ADMIN_PORT)  # zmmailboxdctl waits only for 8080
     wait_for(*description.listener("MYSQL"))
     burn("mailboxd", 0, 0.9)
     obey_knobs("mailboxd")
@@ -135,8 +160,9 @@ def main() -> None:
     listeners |= bind(7072, AUTH)
     record("loaded", "mailboxd")
     serve(listeners.pop(8080), http)
-    for listener in listeners.values():
-        serve(listener, http, lambda plain: tls.wrap_socket(plain, server_side=True))
+    for port, listener in listeners.items():
+        serve(listener, administer if port == ADMIN_PORT else http,
+              lambda plain: tls.wrap_socket(plain, server_side=True))
     signal.pause()
 
 

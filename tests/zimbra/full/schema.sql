@@ -1,10 +1,9 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- The volume tables have Zimbra's columns. The other two have only what the stand-in needs.
+-- The volume tables have Zimbra's columns, and mailbox has some. store.py creates the databases mboxgroupN.
 FLUSH PRIVILEGES;
 GRANT ALL ON *.* TO root@localhost IDENTIFIED BY 'lab-mysql-root-password' WITH GRANT OPTION;
 GRANT ALL ON *.* TO zimbra IDENTIFIED BY 'lab-mysql-password' WITH GRANT OPTION;
 CREATE DATABASE zimbra CHARACTER SET utf8;
-CREATE DATABASE mboxgroup1 CHARACTER SET utf8;
 USE zimbra;
 
 CREATE TABLE volume (
@@ -23,10 +22,6 @@ CREATE TABLE current_volumes (
 INSERT INTO current_volumes VALUES (1, NULL, 2, 1);
 
 CREATE TABLE mailbox (
-	id INT UNSIGNED AUTO_INCREMENT PRIMARY KEY, account_id VARCHAR(127) NOT NULL UNIQUE,
-	group_id INT UNSIGNED NOT NULL DEFAULT 1, item_id_checkpoint INT UNSIGNED NOT NULL DEFAULT 256);
-
-CREATE TABLE mboxgroup1.mail_item (
-	mailbox_id INT UNSIGNED, id INT UNSIGNED, locator VARCHAR(1024), type TINYINT NOT NULL DEFAULT 5,
-	date INT UNSIGNED NOT NULL, size BIGINT UNSIGNED NOT NULL,
-	flags VARCHAR(255) NOT NULL DEFAULT '', headers BLOB NOT NULL, PRIMARY KEY (mailbox_id, id));
+	id INT UNSIGNED PRIMARY KEY, group_id INT UNSIGNED NOT NULL, account_id VARCHAR(127) NOT NULL UNIQUE,
+	index_volume_id TINYINT UNSIGNED NOT NULL, item_id_checkpoint INT UNSIGNED NOT NULL DEFAULT 256,
+	change_checkpoint INT UNSIGNED NOT NULL DEFAULT 1, comment VARCHAR(255));

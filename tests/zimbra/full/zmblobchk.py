@@ -5,9 +5,8 @@ It prints Zimbra's lines for a missing blob, a wrong size and a blob without a r
 
 import argparse
 import sys
-from pathlib import Path
 
-from store import blob_path, transaction
+from store import blob_path, item_table, mailbox_path, read_blob, transaction
 
 
 def numbers(text: str) -> list[int]:
@@ -16,16 +15,17 @@ def numbers(text: str) -> list[int]:
 
 def check(mailbox: int, volume: int, directory: str) -> None:
     with transaction() as sql:
-        sql.execute("SELECT id, size FROM mboxgroup1.mail_item WHERE mailbox_id = %s AND locator = %s",
-                    [mailbox, volume])
-        rows = {blob_path(directory, mailbox, uid): (uid, size) for uid, size in sql}
-    files = set(Path(f"{directory}/{mailbox >> 12}/{mailbox}/msg").glob("*/*.msg"))
-    for blob, (uid, size) in rows.items():
-        item = f"Mailbox {mailbox}, item {uid}, rev {uid}, volume {volume}, {blob}"
+        sql.execute(f"SELECT id, mod_content, size FROM {item_table(mailbox)} "
+                    "WHERE mailbox_id = %s AND locator = %s", [mailbox, volume])
+        rows = {blob_path(directory, mailbox, uid, change): (uid, change, size) for uid, change, size in sql}
+    files = set(mailbox_path(directory, mailbox).glob("msg/*/*"))
+    for blob, (uid, change, size) in rows.items():
+        item = f"Mailbox {mailbox}, item {uid}, rev {change}, volume {volume}, {blob}"
         if blob not in files:
             print(f"{item}: blob not found.")
-        elif (found := len(blob.read_bytes())) != size:
-            print(f"{item}: incorrect data size.  Expected {size}, was {found}.  File size is {found}.")
+        elif (found := len(read_blob(blob))) != size:
+            print(f"{item}: incorrect data size.  Expected {size}, was {found}.  "
+                  f"File size is {blob.stat().st_size}.")
     for blob in files - set(rows):
         print(f"Mailbox {mailbox}, volume {volume}, {blob}: unexpected blob.  "
               f"File size is {blob.stat().st_size}.")

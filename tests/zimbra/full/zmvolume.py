@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zmvolume -l | -a -n NAME -t TYPE -p PATH | -sc -id ID | -d -id ID"""
+"""zmvolume -l | -a -n NAME -t TYPE -p PATH | -e -id ID -c true|false [-ct BYTES] | -sc -id ID | -d -id ID"""
 
 import argparse
 import os
 import sys
+from typing import Optional
 
 from store import transaction
 
@@ -19,23 +20,30 @@ def add(name: str, kind: str, path: str) -> None:
         print(f"Volume {sql.lastrowid} is created")
 
 
-def volumes() -> dict[int, tuple[str, int, str, bool]]:
-    """Name, type, path and whether it is current, by id."""
+def volumes() -> dict[int, tuple[str, int, str, bool, int, bool]]:
+    """Name, type, path, whether it compresses, the threshold, and whether it is current, by id."""
     with transaction() as sql:
-        sql.execute(f"SELECT id, name, type, path, id IN ({', '.join(CURRENT.values())}) "
-                    "FROM volume, current_volumes ORDER BY id")
+        sql.execute("SELECT id, name, type, path, compress_blobs, compression_threshold, "
+                    f"id IN ({', '.join(CURRENT.values())}) FROM volume, current_volumes ORDER BY id")
         return {row[0]: row[1:] for row in sql}
 
 
 def show() -> None:
     names = {number: name for name, number in TYPES.items()}
-    for number, (name, kind, path, is_current) in volumes().items():
+    for number, (name, kind, path, compresses, threshold, is_current) in volumes().items():
+        compressed = f"true\t         threshold: {threshold} bytes" if compresses else "false"
         print(f" Volume id: {number}\n      name: {name}\n      type: {names[kind]}\n      path: {path}\n"
-              f"compressed: false\n   current: {'true' if is_current else 'false'}\n")
+              f"compressed: {compressed}\n   current: {'true' if is_current else 'false'}\n")
+
+
+def edit(number: int, compresses: bool, threshold: Optional[int]) -> None:
+    with transaction() as sql:
+        sql.execute("UPDATE volume SET compress_blobs = %s, compression_threshold = "
+                    "IFNULL(%s, compression_threshold) WHERE id = %s", [compresses, threshold, number])
 
 
 def change(number: int, is_deletion: bool) -> None:
-    _, kind, _, is_current = volumes().get(number) or sys.exit(f"zmvolume: there is no volume {number}")
+    _, kind, *_, is_current = volumes().get(number) or sys.exit(f"zmvolume: there is no volume {number}")
     if is_deletion and is_current:
         sys.exit(f"zmvolume: volume {number} is current; make another one current first")
     with transaction() as sql:
@@ -46,18 +54,23 @@ def change(number: int, is_deletion: bool) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
     verbs = parser.add_mutually_exclusive_group(required=True)
-    for short, long in (("-l", "--list"), ("-a", "--add"), ("-sc", "--setCurrent"), ("-d", "--delete")):
+    for short, long in (("-l", "--list"), ("-a", "--add"), ("-e", "--edit"), ("-sc", "--setCurrent"),
+                        ("-d", "--delete")):
         verbs.add_argument(short, long, action="store_true")
     parser.add_argument("-id", "--id", type=int)
     parser.add_argument("-n", "--name")
     parser.add_argument("-t", "--type", choices=TYPES)
     parser.add_argument("-p", "--path")
+    parser.add_argument("-c", "--compress", choices=("true", "false"))
+    parser.add_argument("-ct", "--compressionThreshold", type=int)
     options = parser.parse_args()
     if options.list:
         show()
     elif options.add and options.name and options.type and options.path:
         add(options.name, options.type, options.path)
-    elif not options.add and options.id:
+    elif options.edit and options.id and options.compress:
+        edit(options.id, options.compress == "true", options.compressionThreshold)
+    elif (options.setCurrent or options.delete) and options.id:
         change(options.id, options.delete)
     else:
         parser.error("an option is missing")
