@@ -141,8 +141,6 @@ target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
 
 # What `zcsmgr setup` and the other verbs in Python run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/admin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
-# What zcsmgrd runs for `zcsmgr recover-split-brain`.
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/helpers/lost_mail ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/lost_mail SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
 if(has_web)
@@ -167,9 +165,8 @@ install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	zcsmgr/helpers/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-findings.sh ${zimbra_check}/zimbra-repair.sh
 	${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-set(python_files FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
-install(DIRECTORY zcsmgr/helpers/lost_mail DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr ${python_files})
-install(DIRECTORY zcsmgr/admin/ DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/setup ${python_files})
+install(DIRECTORY zcsmgr/admin/ DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/setup
+	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 
 # What service managers need. Generated, since it names where the programs are.
 include(init/init.cmake)

@@ -37,9 +37,7 @@
  *           PROBLEM_ENDED add "problem", the code of a warning or error of the status; OUTAGE*
  *           may add "bound": "at least" | "at most")
  *
- * LOSSES:   {"seen": "8cd0c5ee6036105e:a1e6778831bd008a", "problem": why this is unknown,
- *            "since": SECONDS | null, "mails": 12, "others": 3, "all": true, "remark": TEXT | null,
- *            "file": the whole list, on that node, "list": [{"date", "from", "subject", "path"}]}
+ * LOSSES:   {"seen": "8cd0c5ee6036105e:a1e6778831bd008a"}, the generations of both replicas
  *
  * STATUS:   {"version": "0.2.0", "node": "astapor", "cluster": "zcs", "time": 1764000000.1,
  *            "connected": true, "quorate": true, "settled": true, "ring": "1.2a",

@@ -21,7 +21,7 @@ const char *names_operation(enum operation operation)
 		[OPERATION_DISCARD] = "discard",     [OPERATION_RECONNECT] = "reconnect",
 		[OPERATION_HOLD] = "hold",	     [OPERATION_DISCONNECT] = "disconnect",
 		[OPERATION_CONNECT] = "connect",     [OPERATION_INVALIDATE] = "invalidate",
-		[OPERATION_PREFLIGHT] = "preflight", [OPERATION_EXAMINE] = "examine",
+		[OPERATION_PREFLIGHT] = "preflight",
 	};
 
 	return PICK(names, operation);

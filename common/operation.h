@@ -20,8 +20,6 @@ enum operation {
 	/* Before a planned stop, beside any other operation: find what would make the stop or the
 	   next start fail, in this resource and those above it. OUTCOME_BUSY: an obstacle. */
 	OPERATION_PREFLIGHT,
-	/* Used by the daemon, not the core: list what discarding this replica would lose. */
-	OPERATION_EXAMINE,
 };
 
 /* A file that exists while a stack is new (leftovers.h). Its arguments are the run directory and

@@ -184,7 +184,7 @@ static struct executor {
 	char switched_on[CONFIG_NAME_SIZE]; /* the last node that a fence agent was to switch on */
 	unsigned sweeps;
 	/* How the next of a kind ends, other than well. */
-	struct played_end next[OPERATION_EXAMINE + 1];
+	struct played_end next[OPERATION_PREFLIGHT + 1];
 	unsigned run_count;
 	char log[PLAYED_LOG][64]; /* "start zimbra/drbd" */
 	unsigned log_count;
@@ -297,7 +297,6 @@ static struct played_end played_result(enum operation operation, int service, in
 	case OPERATION_CONNECT:
 	case OPERATION_INVALIDATE:
 	case OPERATION_PREFLIGHT:
-	case OPERATION_EXAMINE:
 		break;
 	}
 	return end;

@@ -46,6 +46,22 @@ static void a_refusal_says_why(void **state)
 		    "REFUSED_NO_PAIR");
 }
 
+/* A daemon of 0.6.0 sends this for `zcsmgr recover-split-brain`, and goes on without an answer. */
+static void a_request_to_examine_the_replica_is_ignored(void **state)
+{
+	static const char request[] = "ZCSL{\"ask\":7,\"node\":1,\"service\":\"zimbra\"}";
+	unsigned operations;
+
+	(void)state;
+	begin();
+	corosync_connect();
+	wait_for_phase(PHASE_ACTIVE);
+	operations = played.log_count;
+	corosync_tell(1, request, sizeof(request) - 1);
+	expect_code(ask(json_pack("{s:s}", "verb", "cleanup"), NULL, 0), "DONE");
+	assert_int_equal(played.log_count, operations);
+}
+
 static void unknown_names_are_refused_with_their_codes(void **state)
 {
 	static const struct {
@@ -173,6 +189,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(stop_and_start_report_their_progress_and_their_result),
 		TEST(a_refusal_says_why),
+		TEST(a_request_to_examine_the_replica_is_ignored),
 		TEST(unknown_names_are_refused_with_their_codes),
 		TEST(a_part_of_a_stack_of_one_is_refused_in_words),
 		TEST(a_new_configuration_is_put_in_force_and_what_runs_stays_untouched),

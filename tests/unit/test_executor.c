@@ -252,8 +252,7 @@ static enum outcome find_lines(struct driver_context *context)
 {
 	char line[64];
 
-	snprintf(line, sizeof(line), "%llu in %s", (unsigned long long)context->number,
-		 context->directory);
+	snprintf(line, sizeof(line), "%llu", (unsigned long long)context->number);
 	for (int i = 0; i < 100; i++)
 		context->tell_line(context, line);
 	return succeed(context);
@@ -1066,18 +1065,17 @@ static bool has_ended(void)
 	return heard.done_count > 0;
 }
 
-static void an_examination_tells_all_its_lines_before_its_end(void **state)
+static void an_operation_tells_all_its_lines_before_its_end(void **state)
 {
-	const struct task_order order = {
-		.operation = OPERATION_EXAMINE, .number = 1767232800, .directory = "/var/lib/x"};
+	const struct task_order order = {.operation = OPERATION_DISCARD, .number = 1767232800};
 
 	(void)state;
-	shared->driver.examine = find_lines;
+	shared->driver.discard = find_lines;
 	assert_int_equal(executor_run(executor, &caller, 7, &order, &service, 0, 5000), 0);
 	assert_true(comes(has_ended, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_OK);
 	assert_int_equal(heard.line_count, 100);
-	assert_string_equal(heard.line, "1767232800 in /var/lib/x");
+	assert_string_equal(heard.line, "1767232800");
 }
 
 static void report_and_hang(struct driver_context *context)
@@ -1765,7 +1763,7 @@ static int run_with_cgroups(void)
 		STORY(a_child_that_cannot_be_set_up_says_why),
 		STORY(a_hundred_operations_leave_nothing_behind),
 		STORY(many_at_once_are_bounded_but_a_fence_agent_still_runs),
-		STORY(an_examination_tells_all_its_lines_before_its_end),
+		STORY(an_operation_tells_all_its_lines_before_its_end),
 		STORY(a_call_belongs_to_no_service_and_ends_with_all_that_it_started),
 		STORY(a_resource_that_is_not_there_is_refused),
 		STORY(a_frozen_disk_postpones_only_a_deadline_that_may_be_extended),

@@ -62,10 +62,14 @@ static void every_value_has_a_text_of_its_own_and_no_other_number_has(void **sta
 		const char *(*name)(unsigned value);
 		unsigned last;
 	} enums[] = {
-		{operation_name, OPERATION_EXAMINE}, {outcome_name, OUTCOME_STUCK},
-		{verdict_name, VERDICT_STOPPED},     {role_name, STORAGE_PRIMARY},
-		{disk_name, STORAGE_UPTODATE},	     {link_name, STORAGE_CONNECTED},
-		{level_name, REASON_ERROR},	     {code_name, REASON_COUNT - 1},
+		{operation_name, OPERATION_PREFLIGHT},
+		{outcome_name, OUTCOME_STUCK},
+		{verdict_name, VERDICT_STOPPED},
+		{role_name, STORAGE_PRIMARY},
+		{disk_name, STORAGE_UPTODATE},
+		{link_name, STORAGE_CONNECTED},
+		{level_name, REASON_ERROR},
+		{code_name, REASON_COUNT - 1},
 	};
 
 	(void)state;

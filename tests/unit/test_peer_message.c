@@ -60,10 +60,6 @@ static void released_messages_keep_their_bytes(void **state)
 	       (struct peer_message){PEER_VIP_REACH, .vip = {"mail", "vip", true}});
 	expect("ZCSH{\"macs\":\"02:00:00:00:00:01 02:00:00:00:00:02\"}",
 	       (struct peer_message){PEER_MACS, .macs = "02:00:00:00:00:01 02:00:00:00:00:02"});
-	expect("ZCSL{\"ask\":5000000000,\"node\":2,\"service\":\"mail\"}",
-	       (struct peer_message){PEER_LOSSES_REQUEST, .losses = {5000000000, 2, "mail", NULL}});
-	expect("ZCSL{\"answer\":9,\"node\":1,\"losses\":{\"problem\":\"busy\"}}",
-	       (struct peer_message){PEER_LOSSES_RESULT, .losses = {9, 1, NULL, problem}});
 }
 
 static void the_report_follows_the_complaints(void **state)
@@ -97,7 +93,7 @@ static void unknown_messages_are_not_for_the_core(void **state)
 	(void)state;
 	assert_true(decode("ZCSH{\"future\":1}"));
 	assert_int_equal(decoded.kind, PEER_UNKNOWN);
-	assert_true(decode("ZCSL{"));
+	assert_true(decode("ZCSH{"));
 	assert_int_equal(decoded.kind, PEER_UNKNOWN);
 	assert_false(decode("ZCSM{}"));
 	assert_false(decode("ZCS"));

@@ -58,7 +58,7 @@ static void every_verb_of_the_protocol_is_understood(void **state)
 		 "\"00000000000000aa:00000000000000bc\"}",
 		 REQUEST_ACT, CORE_VERB_DISCARD},
 		{"{\"verb\":\"recover-split-brain\",\"service\":\"z\",\"node\":\"n\"}",
-		 REQUEST_EXAMINE, 0},
+		 REQUEST_MAY_DISCARD, 0},
 		{"{\"verb\":\"compare\"}", REQUEST_COMPARE, 0},
 	};
 

@@ -180,12 +180,6 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 	case PEER_VIP_REACH:
 		reach_receive(&daemon->reach, sender, &message->vip);
 		break;
-	case PEER_LOSSES_REQUEST:
-		losses_receive_request(&daemon->losses, sender, &message->losses);
-		break;
-	case PEER_LOSSES_RESULT:
-		losses_receive_result(&daemon->losses, &message->losses);
-		break;
 	case PEER_OBSTACLE:
 		commands_receive_obstacle(&daemon->commands, sender, &message->obstacle);
 		break;
@@ -223,7 +217,6 @@ static void wire_callbacks(struct daemon *daemon)
 	daemon->child_owners.agents = &daemon->agents;
 	daemon->child_owners.comparison = &daemon->comparison;
 	daemon->child_owners.dangers = &daemon->dangers;
-	daemon->child_owners.losses = &daemon->losses;
 }
 
 /* Field by field: assigning a whole part would touch its unused pages, which then take memory. */
@@ -274,8 +267,6 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->outages.membership = &daemon->membership;
 	daemon->alerts.claims.context = context;
 	daemon->alerts.context = context;
-	daemon->losses.context = context;
-	daemon->losses.resources = &daemon->resources;
 	daemon->agents.context = context;
 	daemon->agents.membership = &daemon->membership;
 	daemon->agents.memory = &daemon->fence_memory;
@@ -307,7 +298,6 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->commands.overview = &daemon->overview;
 	daemon->commands.membership = &daemon->membership;
 	daemon->commands.comparison = &daemon->comparison;
-	daemon->commands.losses = &daemon->losses;
 	daemon->lifecycle.context = context;
 	daemon->lifecycle.overview = &daemon->overview;
 	daemon->lifecycle.update = &daemon->update;
@@ -439,7 +429,6 @@ void daemon_close(struct daemon *daemon)
 	if (daemon->context.executor)
 		executor_close(daemon->context.executor);
 	starts_close(&daemon->starts);
-	losses_close(&daemon->losses);
 	complaints_close(&daemon->complaints);
 	facts_close(&daemon->facts);
 	comparison_close(&daemon->comparison);

@@ -63,7 +63,6 @@ struct daemon {
 	struct alerts alerts;
 	struct problems problems;
 	struct outages outages;
-	struct losses losses;
 	struct debug_log debug_log;
 };
 

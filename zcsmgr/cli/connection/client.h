@@ -10,7 +10,7 @@
 
 enum {
 	CLIENT_READ_MS = 10 * 1000,	     /* a running daemon answers a query at once */
-	CLIENT_EXAMINE_MS = 150 * 1000,	     /* the daemon searches a file system */
+	CLIENT_EXAMINE_MS = 150 * 1000,	     /* the nodes check their hosts */
 	CLIENT_ACT_MS = 3 * 3600 * 1000,     /* slow disks, and a crash recovery */
 	CLIENT_UPDATE_MS = 7 * 86400 * 1000, /* between two updates of `monitor` */
 };

@@ -59,8 +59,7 @@ struct context {
 
 /* The executor passes one pointer to all callbacks. Each callback finds its own part here. */
 struct child_owners {
-	void *resources, *watches, *leftovers, *needs, *alerts, *agents, *comparison, *dangers,
-		*losses;
+	void *resources, *watches, *leftovers, *needs, *alerts, *agents, *comparison, *dangers;
 };
 
 /*

@@ -213,7 +213,6 @@ static void send_history(struct console *console, uint64_t client, const char *s
 	server_answer(console->server, client, line);
 }
 
-/* Examining a replica reveals who sent mail to whom, so read-only clients may not do it. */
 static const char *refusal_of(const struct request *request, const struct peer *peer)
 {
 	if (request->kind == REQUEST_FENCE_PEER)

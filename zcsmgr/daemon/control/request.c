@@ -75,7 +75,7 @@ int request_refuse(struct request_error *error, const char *code, const char *fo
 
 /* ---- members -------------------------------------------------------------------------------- */
 
-/* Two numbers of 16 hexadecimal digits, as returned by losses.c. */
+/* Two numbers of 16 hexadecimal digits, as in LOSSES of control.h. */
 static bool take_seen(const json_t *value, struct core_generations *seen)
 {
 	int end = 0;
@@ -198,7 +198,7 @@ static int read_request(json_t *json, struct request *request, struct request_er
 	if (strstr(verb->may, "until") && request->node[0] && !request->until[0])
 		return request_refuse(error, malformed, "start takes \"node\" only with \"until\"");
 	if (strstr(verb->may, "seen") && !json_is_string(json_object_get(json, "seen")))
-		request->kind = REQUEST_EXAMINE;
+		request->kind = REQUEST_MAY_DISCARD;
 	return 0;
 }
 

@@ -16,10 +16,10 @@ enum request_kind {
 	REQUEST_WHY,
 	REQUEST_HISTORY,
 	REQUEST_MONITOR,
-	REQUEST_ACT,	    /* goes to the core */
-	REQUEST_EXAMINE,    /* recover-split-brain without "seen": shows what would be lost */
-	REQUEST_COMPARE,    /* all nodes check their hosts */
-	REQUEST_FENCE_PEER, /* from DRBD's handler; the core answers with an exit code */
+	REQUEST_ACT,	     /* goes to the core */
+	REQUEST_MAY_DISCARD, /* recover-split-brain without "seen": changes nothing */
+	REQUEST_COMPARE,     /* all nodes check their hosts */
+	REQUEST_FENCE_PEER,  /* from DRBD's handler; the core answers with an exit code */
 };
 
 struct request {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "commands.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -345,14 +346,17 @@ static void run_command(struct commands *commands, const struct core_command *co
 		context_step(commands->context, &event, NULL);
 }
 
-static void examine(struct commands *commands, const struct core_command *command)
+static void ask_discard(struct commands *commands, const struct core_command *command)
 {
 	struct core_reply reply = {.request = command->request, .result = CORE_REFUSED};
 	struct core_generations seen;
 
 	if (core_may_discard(commands->context->core, command->service, command->nodeid, &seen,
 			     &reply.reason))
-		losses_ask(commands->losses, command, &seen);
+		console_answer(commands->context->console, command->request, "losses",
+			       json_pack("{s:o}", "seen",
+					 json_sprintf("%016" PRIx64 ":%016" PRIx64, seen.lost,
+						      seen.kept)));
 	else
 		records_reply(commands->context, &reply);
 }
@@ -376,8 +380,8 @@ static void act(void *data, const struct request *request, const struct core_com
 	struct commands *commands = data;
 	char what[256];
 
-	if (request->kind == REQUEST_EXAMINE) {
-		examine(commands, command);
+	if (request->kind == REQUEST_MAY_DISCARD) {
+		ask_discard(commands, command);
 	} else if (request->kind == REQUEST_COMPARE && request->run[0]) {
 		comparison_publish(commands->comparison, command->request, request->run);
 	} else if (request->kind == REQUEST_COMPARE) {

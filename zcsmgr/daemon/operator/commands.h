@@ -4,7 +4,6 @@
 #define ZCSMGR_COMMANDS_H
 
 #include "comparison.h"
-#include "losses.h"
 #include "membership.h"
 #include "overview.h"
 
@@ -13,7 +12,6 @@ struct commands {
 	struct overview *overview;
 	const struct membership *membership;
 	struct comparison *comparison;
-	struct losses *losses;
 	/* The last command that moves or restarts each service. */
 	struct planned_command {
 		uint64_t request;

@@ -46,7 +46,7 @@ void retries_note(struct retries *retries, struct attempt attempt, const char *e
 void retries_note_outcome(struct retries *retries, struct attempt attempt, enum operation operation,
 			  enum outcome outcome, const char *text, uint64_t now_ms)
 {
-	static const char *const actions[OPERATION_EXAMINE + 1] = {
+	static const char *const actions[OPERATION_PREFLIGHT + 1] = {
 		[OPERATION_PROBE] = "probe",
 		[OPERATION_DETECT] = "check whether another machine uses",
 		[OPERATION_OUTDATE] = "outdate the replica of",

@@ -16,7 +16,7 @@
 #include "cluster.h"
 
 enum {
-	PEER_PROTOCOL = 4,    /* older wire protocols have only the PEER_LOSSES_* messages */
+	PEER_PROTOCOL = 4,    /* older wire protocols have none of these messages */
 	PEER_COMPLAINTS = 16, /* in one PEER_STATUS */
 };
 
@@ -29,11 +29,9 @@ enum peer_kind {
 	PEER_ADDRESSES, /* where the sender answers probes; fencing with `gateway` relies on it */
 	PEER_VIP_REACH, /* whether a standby reaches a VIP */
 	PEER_CHECK_RESULT,
-	PEER_RUN_RESULT,     /* a backup or a rehearsal has ended */
-	PEER_LOSSES_REQUEST, /* a node is to examine its replica */
-	PEER_LOSSES_RESULT,
-	PEER_OBSTACLE, /* why the sender's preflight check has failed */
-	PEER_MACS,     /* the sender's MAC addresses */
+	PEER_RUN_RESULT, /* a backup or a rehearsal has ended */
+	PEER_OBSTACLE,	 /* why the sender's preflight check has failed */
+	PEER_MACS,	 /* the sender's MAC addresses */
 	PEER_STATUS,
 	PEER_UNKNOWN,
 };
@@ -63,11 +61,6 @@ struct peer_message {
 			const char *service, *resource;
 			bool unreachable;
 		} vip;
-		struct peer_losses {
-			uint64_t id, to_nodeid;
-			const char *service; /* request */
-			json_t *result;	     /* LOSSES of control.h */
-		} losses;
 		struct peer_obstacle {
 			const char *service, *text;
 		} obstacle;

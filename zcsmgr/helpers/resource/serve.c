@@ -81,7 +81,6 @@ static struct driver_context context_of(const struct task *task)
 		.flush = order->flush,
 		.minor = order->minor_known ? &order->minor : NULL,
 		.number = order->number,
-		.directory = order->directory,
 		.peer_macs = order->peer_macs[0] ? order->peer_macs : NULL,
 		.payload_cgroup = task->payload_cgroup[0] ? task->payload_cgroup : NULL,
 		.tell_verdict = send_verdict,

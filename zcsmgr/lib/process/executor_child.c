@@ -383,7 +383,7 @@ struct child *executor_child_start(struct executor *executor, const struct child
 /*
  * Passes the operation to the child that has just finished the previous one. This saves starting
  * a helper between the steps of a start or stop, which is downtime. The child has the configuration
- * that it was started with, and cannot read a directory name from the daemon's memory.
+ * that it was started with.
  */
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
 			      const struct task *task)
@@ -391,7 +391,6 @@ bool executor_child_hand_over(struct executor *executor, const struct child *nex
 	struct child *child = executor->reusable;
 
 	if (!child || child->kind != CHILD_DONE || child->service != task->service ||
-	    task->order.directory ||
 	    process_order(&child->process, &task->order, sizeof(task->order)) != 0)
 		return false;
 	child->kind = CHILD_OPERATION;

@@ -29,7 +29,7 @@ enum process_record_kind {
 	PROCESS_VERDICT, /* value: enum verdict */
 	PROCESS_STORAGE, /* storage; value: its minor, as in driver.h */
 	PROCESS_FINDING, /* value: enum finding */
-	PROCESS_LINE,	 /* text: a line of what an examination finds */
+	PROCESS_LINE,	 /* text: a line of a report, as in task.h */
 	PROCESS_EXTEND,	 /* value: milliseconds to add to the deadline */
 	PROCESS_REPAIR,	 /* text: a setting that a driver has repaired */
 	PROCESS_RECORD_KINDS,

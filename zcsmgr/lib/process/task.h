@@ -43,7 +43,6 @@ struct task_order {
 	int resource;
 	bool peer_fenced, is_active, is_adoption, flush;
 	uint64_t number;
-	const char *directory;
 	char peer_macs[2048];
 	/* Filled in by the executor: */
 	uint64_t deadline_ms;

@@ -17,10 +17,9 @@ struct task_file {
 };
 
 static const size_t task_texts[] = {
-	offsetof(struct task, order.directory), offsetof(struct task, target),
-	offsetof(struct task, input),		offsetof(struct task, node),
-	offsetof(struct task, run_directory),	offsetof(struct task, cgroup),
-	offsetof(struct task, payload_cgroup),
+	offsetof(struct task, target), offsetof(struct task, input),
+	offsetof(struct task, node),   offsetof(struct task, run_directory),
+	offsetof(struct task, cgroup), offsetof(struct task, payload_cgroup),
 };
 
 enum { TASK_TEXTS = sizeof(task_texts) / sizeof(task_texts[0]) };

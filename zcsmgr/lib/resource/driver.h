@@ -37,11 +37,9 @@ struct driver_context {
 	const int *minor;     /* start, stop: as the monitor last reported it; NULL: not known */
 	/*
 	 * discard: the generation that the replica must have. start: the same if promotion must be
-	 * forced, otherwise 0. examine: only files written after this time count, in seconds of
-	 * this node's clock; 0 if unknown.
+	 * forced, otherwise 0.
 	 */
 	uint64_t number;
-	const char *directory; /* examine: where to save a persistent file */
 	/* start, detect, preflight: the other nodes' MAC addresses, whose answers for a VIP are no
 	   duplicate. A list as of address_netlink_list_macs(); NULL: every answer counts. */
 	const char *peer_macs;
@@ -71,7 +69,7 @@ struct driver_context {
 	int (*tell_verdict)(struct driver_context *context, enum verdict verdict);
 	int (*tell_storage)(struct driver_context *context, const struct storage *storage,
 			    int minor);
-	/* For examine(), watch_leftover(), DRBD's watch(), and the progress of an operation
+	/* For watch_leftover(), DRBD's watch(), and the progress of an operation
 	 * (start_progress.h): reports one line, shorter than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
 	/*
@@ -180,7 +178,6 @@ struct resource_driver {
 	enum outcome (*disconnect)(struct driver_context *context);
 	enum outcome (*connect)(struct driver_context *context);
 	enum outcome (*invalidate)(struct driver_context *context);
-	enum outcome (*examine)(struct driver_context *context);
 };
 
 /* The drivers of units and OCF agents come with health checks (health_watch.h). */

@@ -60,7 +60,7 @@ enum outcome driver_operate(struct driver_context *context, enum operation opera
 		[OPERATION_DISCARD] = driver->discard, [OPERATION_RECONNECT] = driver->reconnect,
 		[OPERATION_HOLD] = driver->hold,       [OPERATION_DISCONNECT] = driver->disconnect,
 		[OPERATION_CONNECT] = driver->connect, [OPERATION_INVALIDATE] = driver->invalidate,
-		[OPERATION_EXAMINE] = driver->examine, [OPERATION_PREFLIGHT] = run_preflight,
+		[OPERATION_PREFLIGHT] = run_preflight,
 	};
 
 	if (functions[operation])

@@ -347,8 +347,6 @@ static void end_well(struct sim *sim, int node, struct child *child)
 	case OPERATION_PREFLIGHT:
 		finish(sim, node, child, preflight(sim, node, service, resource));
 		break;
-	case OPERATION_EXAMINE:
-		break;
 	}
 }
 

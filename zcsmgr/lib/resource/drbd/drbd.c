@@ -307,5 +307,4 @@ const struct resource_driver drbd_driver = {
 	.disconnect = drbd_hold_disconnect,
 	.connect = drbd_hold_connect,
 	.invalidate = drbd_hold_invalidate,
-	.examine = drbd_examine,
 };

@@ -75,7 +75,6 @@ bool drbd_split_brain_may_discard(struct driver_context *context, const struct d
 				  bool any_generation);
 /* Withdraws --discard-my-data after a discard() that was killed before the nodes had connected. */
 void drbd_split_brain_end_discard(struct driver_context *context);
-enum outcome drbd_examine(struct driver_context *context);
 
 enum outcome drbd_outdate(struct driver_context *context);
 void drbd_validate(struct driver_context *context, struct driver_report *report);
