@@ -3,7 +3,8 @@
 
 With the verb import it converts a CIB, and with crash-test it is the helper that sends and counts mails.
 These two have their own arguments and output, and need no root. `rehearse` runs it once more in its
-container, with the verb in-container, and `zcsmgr check` runs it with check-timer and check-drift.
+container, with the verb in-container, and `recover-split-brain` on each node, with replica-worker.
+`zcsmgr check` runs it with check-timer and check-drift.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
@@ -21,7 +22,8 @@ from base.outcome import Failure, Interrupted, NotPermitted, UsageError
 VERBS = {"setup": "verbs.setup.command", "replace-node": "verbs.replace_node.command", "grow": "verbs.grow",
          "verify": "verbs.verify.command", "backup": "verbs.backup.command",
          "rehearse": "verbs.rehearse.command", "zimbra-update": "verbs.zimbra_update.command",
-         "copy-config": "verbs.copy_config.command"}
+         "copy-config": "verbs.copy_config.command", "recover-split-brain": "verbs.recovery.split_brain",
+         "recover-mail": "verbs.recovery.recover_mail"}
 SCHEDULED = ("backup", "rehearse")
 TAKE_A_COMMAND = (*SCHEDULED, "zimbra-update")  # after --; for the last, the options of one
 TIMEOUT_LIMIT_S = 7 * 86400
@@ -98,6 +100,8 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
         return int(importlib.import_module("mailtest.command").main(arguments))
     if verb == "in-container":
         return int(importlib.import_module("verbs.rehearse.inside").main(zcsmgr))
+    if verb == "replica-worker":
+        return int(importlib.import_module("verbs.recovery.worker").main(zcsmgr, *arguments))
     if verb == "check-drift":
         return int(importlib.import_module("verbs.drift").main(zcsmgr, *arguments))
     if verb == "check-timer":

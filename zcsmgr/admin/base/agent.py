@@ -243,11 +243,11 @@ def close_ports() -> List[bool]:
     return arrived
 
 
-def lock(caller: str) -> bool:
+def lock(caller: str, path: str = LOCK) -> bool:
     """Takes this machine's lock until unlock(), or the end of the process. caller is the node that has logged
     in by ssh, or empty. That node holds its own lock, so an earlier agent of the same caller is stale: it is
     still waiting for a node that has lost power."""
-    fd = os.open(LOCK, os.O_RDWR | os.O_CREAT, 0o600)
+    fd = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
     deadline = time.monotonic() + LOCK_WAIT_S
     while time.monotonic() < deadline:
         with suppress(BlockingIOError):

@@ -7,7 +7,7 @@ import shlex
 import subprocess
 import time
 from contextlib import suppress
-from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, cast
+from typing import IO, Any, Callable, Dict, Iterable, List, NamedTuple, Optional, cast
 
 from base import agent
 from base.outcome import Failure, Refusal, Timeout
@@ -111,6 +111,11 @@ class Host:
     def shell_command(self, script: str, terminal: bool = False) -> List[str]:
         """A local command that runs the script on this host."""
         return ["sh", "-c", script]
+
+    def start(self, script: str, errors: IO[bytes]) -> "subprocess.Popen[bytes]":
+        """Starts a script with pipes for its input and output. It does not get the terminal's signals."""
+        return subprocess.Popen(self.shell_command(script), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                stderr=errors, start_new_session=True)
 
     def run_with_input_from(self, local_script: str, script: str) -> None:
         """Pipes the output of a script on the node where the command was typed into one on this host."""

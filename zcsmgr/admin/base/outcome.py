@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The ways in which a verb can end without success. The exit codes are those of zcsmgr(8)."""
+from typing import Dict
 
 
 class Failure(Exception):
@@ -33,3 +34,8 @@ class Timeout(Failure):
 
 class Interrupted(Failure):
     code = "INTERRUPTED"
+
+
+def of_answer(answer: Dict[str, str]) -> Failure:
+    """For the JSON answer of a verb that has not succeeded."""
+    return (Refusal if answer["result"] == "refused" else Failure)(answer["text"], answer["code"])

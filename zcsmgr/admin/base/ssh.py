@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 import time
 from contextlib import suppress
-from typing import Any, Dict, List, Optional, Sequence
+from typing import IO, Any, Dict, List, Optional, Sequence
 
 from base import agent
 from base.console import Console
@@ -87,6 +87,14 @@ class Remote(Host):
         options = [word for option in self._options for word in ("-o", option)]
         return ["ssh", "-x", "-l", self._user, "-t" if terminal else "-T", *options, "--", self.target,
                 quote(["sh", "-c", self._as_root(script, terminal)])]
+
+    def start(self, script: str, errors: IO[bytes]) -> "subprocess.Popen[bytes]":
+        """The output may begin with what the shell prints at login."""
+        process = super().start(script, errors)
+        if process.stdin and self._sudo_password is not None:
+            with suppress(BrokenPipeError):
+                os.write(process.stdin.fileno(), agent.encode(self._sudo_password + "\n"))
+        return process
 
     def _run_pipeline(self, pipeline: str, what: str) -> None:
         password = "" if self._sudo_password is None else self._sudo_password + "\n"

@@ -4,9 +4,9 @@ import re
 from email import errors
 from email.header import decode_header
 from email.parser import BytesHeaderParser
-from typing import List, Match, Optional
+from typing import Dict, Match, Optional
 
-HEADER_BYTES = 16 * 1024  # enough of a file to read
+HEADER_BYTES = 128 * 1024  # Postfix cuts each field at 100 KiB.
 VALUE_BYTES = 1023  # of a field that are decoded
 FIELD_BYTES = 159
 # Words are decoded one by one: decode_header() would garble raw UTF-8 between them, and the parser of
@@ -14,7 +14,8 @@ FIELD_BYTES = 159
 WORD = r"=\?[!->@-~]*\?[bBqQ]\?[ -~]*?\?="
 ENCODED_WORD = re.compile(rf"({WORD})(?:\s+(?={WORD}))?")
 CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
-NO_HEADER = (errors.MissingHeaderBodySeparatorDefect, errors.FirstHeaderLineIsContinuationDefect)
+FIELD_NAME = re.compile(rb"[!-9;-~]+:")
+Fields = Dict[str, str]
 
 
 def text_of(data: bytes) -> str:
@@ -37,15 +38,22 @@ def _decode(word: Match[str]) -> str:
         return text_of(data)
 
 
-def parse(beginning: bytes) -> Optional[List[str]]:
-    """Date, sender and subject as harmless text; None if the file is not a mail."""
-    header = re.split(rb"\n\r?\n", beginning, maxsplit=1)[0]
+def shown(value: str) -> str:
+    """A field's value as harmless text of limited length."""
+    return clean(ENCODED_WORD.sub(_decode, value), FIELD_BYTES)
+
+
+def parse(header: bytes) -> Fields:
+    """The topmost value of each field, by its name in lower case. The fields that a delivery adds are at the
+    top, and those of the sender below them. Empty if the file does not begin with a field."""
+    if not FIELD_NAME.match(header):
+        return {}
     message = BytesHeaderParser().parsebytes(re.sub(rb"\r(?!\n)", b" ", header))  # only LF ends a line
-    fields = {name.lower(): text_of(value.encode("ascii", "surrogateescape").strip()[:VALUE_BYTES])
-              for name, value in message.raw_items()}
-    if message.get_unixfrom() or any(isinstance(defect, NO_HEADER) for defect in message.defects):
-        return None
-    if not fields.get("from") or fields.keys().isdisjoint(("received", "message-id", "date")):
-        return None
-    return [clean(ENCODED_WORD.sub(_decode, fields.get(name, "")), FIELD_BYTES)
-            for name in ("date", "from", "subject")]
+    return {name.lower(): text_of(value.encode("ascii", "surrogateescape").strip()[:VALUE_BYTES])
+            for name, value in reversed(list(message.raw_items()))}
+
+
+def is_of_mail(fields: Fields) -> bool:
+    """Zimbra also stores appointments and contacts as MIME, but without a sender."""
+    return "received" in fields or "return-path" in fields or (
+        "from" in fields and not fields.keys().isdisjoint(("message-id", "date", "subject")))
