@@ -14,7 +14,7 @@ from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 from base import outcome, plan, ssh
 from base.console import Console
-from base.host import LONG_S, Host, absolute, quote
+from base.host import LONG_S, Host, absolute, quote, wait_until
 from base.outcome import Failure, Refusal, UsageError
 from base.units import matching
 from node import cluster
@@ -193,12 +193,26 @@ def _recover_there(console: Console, host: Host, argv: List[str]) -> str:
     return str(answer["text"])
 
 
+def _await_service(here: Host, name: str) -> Json:
+    service: Json = {}
+
+    def is_frozen() -> bool:
+        return any(side.get("storage", {}).get("suspended") for side in service["nodes"])
+
+    def has_settled() -> bool:
+        service.update(cluster.service(here, name))
+        return service["phase"] in ("active", "stopped") and not is_frozen()
+
+    wait_until(has_settled, cluster.SETTLE_S)
+    if service["phase"] != "active" or is_frozen():
+        raise Refusal(f"{name} must run to take mail, and is {'frozen' if is_frozen() else service['phase']}. "
+                      "See `zcsmgr why`", "NOT_RUNNING")
+    return service
+
+
 def recover(console: Console, nodes: Nodes, name: str, request: Request) -> str:
-    service = cluster.service(nodes.here, name)
+    service = _await_service(nodes.here, name)
     active = service["holder"]
-    if service["phase"] != "active":
-        raise Refusal(f"{name} must run to take mail, and is {service['phase']}. See `zcsmgr why`",
-                      "NOT_RUNNING")
     if active == nodes.own_name:
         try:
             return _recover_here(console, nodes, service, request)

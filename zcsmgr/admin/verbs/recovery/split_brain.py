@@ -21,7 +21,7 @@ from base.outcome import Failure, Interrupted, Refusal, UsageError
 from base.units import format_size
 from node import cluster, daemon
 from node.cluster import Json
-from verbs.recovery import read_only, recover_mail, tree
+from verbs.recovery import read_only, recover_mail, tree, worker
 from verbs.recovery.channel import CannotSave, Worker
 from verbs.recovery.comparison import Comparison
 from verbs.recovery.losses import Losses
@@ -97,7 +97,7 @@ class Recovery:
             self._console.progress(f"    comparing the replicas: {so_far.examined} files and directories, "
                                    f"{len(so_far.different)} differ")
 
-        clocks_ns = [int(worker.call("time") * 10**9) for worker in (lost, kept)]
+        clocks_ns = [int(side.call("time") * 10**9) for side in (lost, kept)]
         comparison = Comparison(ask, max(clocks_ns), report)
         comparison.run(lost.call("roots"))
         return Losses(self._console, comparison, lost, abs(clocks_ns[0] - clocks_ns[1]))
@@ -141,13 +141,12 @@ class Recovery:
     def _save(self, service: Json, seen: str) -> str:
         """Returns the path of the tree on the kept node; empty if no file differs."""
         kept_side = next(side for side in service["nodes"] if side["name"] != self._lost)
-        if kept_side.get("storage", {}).get("suspended"):
-            raise CannotSave(f"DRBD has suspended I/O on {kept_side['name']}. See `zcsmgr why`")
         names = self._lost, kept_side["name"]
         filesystems = [read_only.on_replica(self._nodes[node], node, self._name) for node in names]
         with self._start_worker(names[0]) as lost, self._start_worker(names[1]) as kept:
-            lost.request("open", filesystems[0], True)
-            is_live = kept.call("open", filesystems[1], False)
+            lost.request("open", filesystems[0], worker.DISCARDED)
+            is_frozen = kept_side.get("storage", {}).get("suspended")
+            is_live = kept.call("open", filesystems[1], worker.FROZEN if is_frozen else worker.KEPT)
             lost.answer()
             kept.call("open_saving", self._options.save_to)
             losses = self._compare(lost, kept)

@@ -133,9 +133,9 @@ class Mailboxes(Store):
         mailboxes = [self._by_account[account] for account in conditions if account in self._by_account]
         accounts = {str(mailbox.number): mailbox.account for mailbox in mailboxes}
         for mailbox, number, change, volume, digest in self._rows(
-                "SELECT mailbox_id, id, mod_content, locator, blob_digest FROM "
-                f"mboxgroup{one.group}.mail_item WHERE mailbox_id = {one.number} AND blob_digest IS NOT NULL AND ({conditions[one.account]})"
-                for one in mailboxes):
+                "SELECT mailbox_id, id, mod_content, locator, blob_digest "
+                f"FROM mboxgroup{one.group}.mail_item WHERE mailbox_id = {one.number} "
+                f"AND blob_digest IS NOT NULL AND ({conditions[one.account]})" for one in mailboxes):
             items[accounts[mailbox]].append(Item(int(number), int(change), volume, digest))
         return items
 

@@ -24,6 +24,7 @@ from verbs.recovery.saving import Saving, Tar
 
 CHUNK_BYTES = 4 * MIB
 SAVED_KINDS = (stat.S_IFREG, stat.S_IFDIR, stat.S_IFLNK)
+DISCARDED, KEPT, FROZEN = "discarded", "kept", "kept and frozen"  # the replica
 MAIL, QUEUED, UNREADABLE, OTHER = "mail", "queued", "unreadable", "other"
 
 
@@ -49,12 +50,15 @@ class Side:
         self._is_discarded = self._is_live = False
         self._tar: Optional[Tar] = None
 
-    def open(self, filesystems: List[List[str]], is_discarded: bool) -> bool:
-        """Returns whether the service has this replica mounted."""
+    def open(self, filesystems: List[List[str]], role: str) -> bool:
+        """Returns whether the service's own mounts are used. After some rollbacks, DRBD keeps those frozen
+        until the discard."""
         wanted = [read_only.FileSystem(*one) for one in filesystems]
         directories = [one.directory for one in wanted]
-        self._is_discarded = is_discarded
-        self._is_live = not is_discarded and all(map(os.path.ismount, directories))
+        if role == FROZEN and any(one.fstype == "btrfs" for one in wanted):
+            raise Failure("DRBD has suspended I/O, and btrfs cannot be mounted a second time")
+        self._is_discarded = role == DISCARDED
+        self._is_live = role == KEPT and all(map(os.path.ismount, directories))
         if not self._is_live:
             self._resources.enter_context(private_mounts.entered(self._host,
                                                                  cluster.layout(self._host)["services"]))
