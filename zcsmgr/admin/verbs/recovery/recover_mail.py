@@ -205,8 +205,8 @@ def _await_service(here: Host, name: str) -> Json:
 
     wait_until(has_settled, cluster.SETTLE_S)
     if service["phase"] != "active" or is_frozen():
-        raise Refusal(f"{name} must run to take mail, and is {'frozen' if is_frozen() else service['phase']}. "
-                      "See `zcsmgr why`", "NOT_RUNNING")
+        state = "frozen" if is_frozen() else service["phase"]
+        raise Refusal(f"{name} must run to take mail, and is {state}. See `zcsmgr why`", "NOT_RUNNING")
     return service
 
 
