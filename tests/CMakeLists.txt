@@ -343,7 +343,7 @@ get_directory_property(short TESTS)
 list(FILTER short INCLUDE REGEX "^(unit\\.|cli\\.web)")
 list(FILTER short EXCLUDE REGEX "\\.test_(agents|daemon|executor|levels|problems|zimbra_checks|zimbra_ldap)$")
 list(APPEND short sim.scenarios sim.sample lab.move lab.readme lab.scenarios.failover
-	cli.backup_options cli.check cli.cli cli.copy_config cli.import_meaning cli.lost_mail cli.outlook
+	cli.backup_options cli.check cli.cli cli.copy_config cli.import_meaning cli.mail_files cli.outlook
 	cli.setup cli.status cli.timeline check.advice check.cycles check.docs check.json_keys
 	check.layering check.ownership check.size check.symbols)
 set_property(TEST ${short} APPEND PROPERTY LABELS short)

@@ -70,6 +70,8 @@ class Comparison:
         self._shared_mail: List[Directory] = []
         self._kept_mtimes: Dict[str, int] = {}  # of mail directories
         self._kept_mails: Set[Tuple[str, ...]] = set()  # see _lasting_name()
+        self._newest_shared: Dict[str, Tuple[Tuple[int, ...], int]] = {}  # by mail directory: rank and mtime
+        self._reused_names: Set[str] = set()  # paths under which each side has a mail of its own
         self._recent: List[Tuple[int, str, Stamp]] = []  # a heap of shared files by ctime
         self._doubtful: List[Tuple[str, Stamp]] = []
 
@@ -84,16 +86,30 @@ class Comparison:
             self._report(self)
         self._compare_contents(self._doubtful + [(path, stamp) for _, path, stamp in self._recent
                                                  if self._is_recent(stamp)])
+        if self._has_clock_gone_back():
+            self.shared_ns = 0
 
     def precedes_split(self, path: str, margin_ns: int) -> bool:
-        """Whether the kept replica had this different file, and has removed it since. The kept directory must
-        have changed for that, which guards against a clock that was set back."""
+        """Whether the kept replica had this different file, and has removed it since. That has changed the
+        kept directory."""
         return (self.different[path].ctime_ns < self.shared_ns - margin_ns and
                 self._kept_mtimes.get(os.path.dirname(path), self.shared_ns) >= self.shared_ns)
 
     def is_renamed(self, path: str) -> bool:
         """Whether the kept replica seems to have this mail too, with other flags or in another queue."""
         return _lasting_name(path, self.different[path].size) in self._kept_mails
+
+    def _has_clock_gone_back(self) -> bool:
+        """Whether Zimbra's numbers contradict the times. New mail would then look as if it had been
+        deleted."""
+        for path in filter(places.blob, self.stored):
+            directory, name = os.path.split(path)
+            rank, mtime_ns = self._newest_shared.get(directory, ((), 0))
+            earliest_ns = (self.shared_ns if path in self._reused_names else
+                           mtime_ns if places.age_rank(name) > rank else 0)
+            if self.different[path].ctime_ns < earliest_ns:
+                return True
+        return False
 
     def _is_recent(self, stamp: Stamp) -> bool:
         return stamp.ctime_ns >= self.shared_ns - IN_FLIGHT_NS
@@ -207,7 +223,13 @@ class Comparison:
         if not kept or not ours.has_data_of(kept):
             self._add(path, ours)
             self.stored.add(path)
-        return bool(kept and ours.is_shared_with(kept))
+            self._reused_names.update([path] if kept else [])
+        if not kept or not ours.is_shared_with(kept):
+            return False
+        directory, name = os.path.split(path)
+        self._newest_shared[directory] = max(self._newest_shared.get(directory, ((), 0)),
+                                             (places.age_rank(name), ours.mtime_ns))
+        return True
 
     def _compare_contents(self, files: List[Tuple[str, Stamp]]) -> None:
         groups: List[Dict[str, Stamp]] = [{}]
