@@ -60,14 +60,14 @@ def test_a_mail_is_known_by_its_header(read):
 
 
 @pytest.mark.parametrize("content", [
-    b"Date: today\nFrom: a@got.com\n", b"Content-Type: multipart/mixed; name=\xc3\xbc\xff\n" + MAIL,
+    b"Subject: a draft\n", b"Content-Type: multipart/mixed; name=\xc3\xbc\xff\n" + MAIL,
     b"Received: by x\n\nno sender", b"Received: by x\nno empty line\n", b"X: y\n" * 8000 + MAIL])
 def test_a_careless_mail_is_a_mail(read, content):
     assert read(content)[0] == "mail"
 
 
 @pytest.mark.parametrize("content", [
-    b"", b"\r\nFrom: a\nDate: b\n", b"From: a@got.com\n", b"#!/bin/sh\necho From: a\n", b"%PDF-1.4\n",
+    b"", b"\r\nFrom: a\nDate: b\n", b"#!/bin/sh\necho From: a\n", b"%PDF-1.4\n",
     b"Date: today\nMessage-ID: <1@got.com>\nContent-Type: multipart/digest\n\nan appointment"])
 def test_zimbras_other_blobs_are_no_mails(read, content):
     assert read(content)[0] == "other"

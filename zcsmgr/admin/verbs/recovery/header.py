@@ -54,6 +54,5 @@ def parse(header: bytes) -> Fields:
 
 
 def is_of_mail(fields: Fields) -> bool:
-    """Zimbra also stores appointments and contacts as MIME, but without a sender."""
-    return "received" in fields or "return-path" in fields or (
-        "from" in fields and not fields.keys().isdisjoint(("message-id", "date", "subject")))
+    """Zimbra also stores appointments and contacts as MIME, but without these fields."""
+    return not fields.keys().isdisjoint(("received", "return-path", "from", "to", "subject"))

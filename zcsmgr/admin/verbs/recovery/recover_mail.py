@@ -57,10 +57,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     plan.add_arguments(parser)
     parser.add_argument("service", metavar="SERVICE", nargs="?")
     parser.add_argument("--from", dest="archive", type=absolute)
-    parser.add_argument("--mailbox", type=_parse_mailbox, default="")
+    parser.add_argument("--mailbox", type=_parse_mailbox)
     parser.add_argument("--assign", type=_parse_assignment, action="append", default=[])
     parser.add_argument("--with-deleted", action="store_true")
-    parser.add_argument("--login", type=ssh.parse_user, default="")
+    parser.add_argument("--login", type=ssh.parse_user)
 
 
 class MailRecovery:
@@ -235,6 +235,6 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
         name = cluster.named(services, options.service or services[0]["name"])["name"]
     else:
         raise UsageError(f"name the service: {', '.join(one['name'] for one in services)}")
-    return recover(console, Nodes(console, here, status["node"], options.login), name,
+    return recover(console, Nodes(console, here, status["node"], options.login or ""), name,
                    Request(options.yes, options.dry_run, options.with_deleted, options.assign,
-                           options.archive, options.mailbox))
+                           options.archive, options.mailbox or ""))

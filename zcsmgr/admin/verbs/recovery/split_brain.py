@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", metavar="SERVICE", nargs="?")
     parser.add_argument("--discard", metavar="NODE")
     parser.add_argument("--yes", action="store_true")
-    parser.add_argument("--login", type=ssh.parse_user, default="")
+    parser.add_argument("--login", type=ssh.parse_user)
     parser.add_argument("--save-to", type=absolute)
 
 
@@ -54,7 +54,7 @@ class Recovery:
         self._options, self._console, self._here = options, console, here
         status = cluster.status(here)
         self._name = _choose_service(status, options.service)["name"]
-        self._nodes = Nodes(console, here, status["node"], options.login)
+        self._nodes = Nodes(console, here, status["node"], options.login or "")
         self._lost = options.discard
         # Exists on the nodes from the end of the saving until the command has finished.
         self._record = f"{tree.STAGING}/{self._name}/.recovery.json"
