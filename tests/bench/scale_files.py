@@ -12,11 +12,8 @@ and holds up to 4096 of them; at SMALL and LARGE, it holds 904 and 848. To let t
 instead, give `mailboxes`. A missed mail or file raises an error."""
 
 import contextlib
-import io
-import json
 import os
 import pathlib
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -108,26 +105,6 @@ def _make_cold(device: str) -> None:
     _run("mount", device, "/opt")
 
 
-def _search(device: str, item: int) -> float:
-    sys.path.insert(0, str(SOURCE / "zcsmgr/helpers/lost_mail"))
-    from listing import Listing
-    since_s = int(time.time()) - 1
-    new = _deliver(item)
-    times = []
-    for _ in range(5):
-        _make_cold(device)
-        listing, began = Listing("/opt", since_s, ""), time.monotonic()
-        with contextlib.redirect_stdout(io.TextIOWrapper(io.BytesIO())) as output:
-            listing.search(began + 3600)
-            listing.report("list", began + 3600)
-        times.append(time.monotonic() - began)
-        *mails, totals = map(json.loads, output.buffer.getvalue().splitlines())
-        missed = set(map(str, new)) - {"/opt" + mail["path"] for mail in mails}
-        if missed or not totals["all"] or (totals["written"] or 0) < since_s:
-            raise RuntimeError(f"the search has missed {missed}: {totals}")
-    return statistics.median(times)
-
-
 def _adopt(device: str, item: int, new_disk: str) -> float:
     from support.setup.adoption import open_pair
 
@@ -174,7 +151,7 @@ def _in_namespace(operation: str, old_mails: int, mailboxes: int) -> None:
             with _disk("new.img", old_mails) as new_disk:
                 print(_adopt(device, item, new_disk))
         else:
-            print({"search": _search, "restore": _restore}[operation](device, item))
+            print(_restore(device, item))
 
 
 def _measure(operation: str, old_mails: int, mailboxes: int) -> float:
@@ -182,11 +159,6 @@ def _measure(operation: str, old_mails: int, mailboxes: int) -> float:
         return float(_run("env", f"--chdir={folder}", f"PATH={os.environ['PATH']}:/usr/sbin:/sbin",
                           "unshare", "--mount", sys.executable, "-B", pathlib.Path(__file__).resolve(),
                           operation, old_mails, mailboxes).split()[-1])
-
-
-def search_s(old_mails: int, mailboxes: int = MAILBOXES) -> float:
-    """The search for lost mail and its report, without Python's start and the mount. Median of five."""
-    return _measure("search", old_mails, mailboxes)
 
 
 def adoption_downtime_s(old_mails: int, mailboxes: int = MAILBOXES) -> float:
