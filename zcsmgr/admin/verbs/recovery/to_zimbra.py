@@ -17,8 +17,9 @@ import pwd
 import re
 import shutil
 import tarfile
+import time
 from contextlib import suppress
-from typing import Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
+from typing import Callable, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple, TypeVar
 
 from base import agent
 from base.changes import SLOW_COMMAND_S
@@ -32,9 +33,13 @@ from verbs.recovery.delivery import ByOwner, Copies, Saved, StaysAFile, Step, St
 from zimbra.zimbra import as_user
 
 GROUP_BITS, GROUP_MASK = 12, 255  # of the directories for mailboxes and for blobs
-BATCH_BYTES, BATCH_MAILS = 64 * MIB, 2000  # for one zmmailbox, whose start takes seconds
+# zmmailbox gives up after 30 s without an answer, and mailboxd answers when it has indexed the whole file.
+TAR_BYTES, TAR_MAILS = 4 * MIB, 50
+BATCH_BYTES, BATCH_TARS = 64 * MIB, 40  # for one zmmailbox, whose start takes seconds
+STALL_S, POLL_S = 120, 5  # for an import that mailboxd continues alone
 UNREAD = 0o400  # as the mode of an entry
 ACCOUNT_ID = r"[0-9A-Za-z][\w.-]*"
+T = TypeVar("T")
 
 
 class Mailbox(NamedTuple):
@@ -42,6 +47,15 @@ class Mailbox(NamedTuple):
     group: int
     account: str
     address: str  # Zimbra's comment, which some renames leave as it was
+
+
+class Upload(NamedTuple):
+    account: str
+    mails: List[Saved]
+
+    @property
+    def size(self) -> int:
+        return sum(saved.size for saved in self.mails)
 
 
 class Item(NamedTuple):
@@ -77,23 +91,23 @@ def _received_time(saved: Saved) -> int:
     """A blob's mtime is the last resort: a migration has set it for all older mail."""
     for text in (saved.mail.fields.get("received", "").rpartition(";")[2], saved.mail.fields.get("date", "")):
         with suppress(TypeError, ValueError, OverflowError, IndexError):
-            time = int(email.utils.parsedate_to_datetime(" ".join(text.split())).timestamp())
-            if 0 < time < 1 << 31:
-                return time
+            seconds = int(email.utils.parsedate_to_datetime(" ".join(text.split())).timestamp())
+            if 0 < seconds < 1 << 31:
+                return seconds
     return int(os.lstat(saved.source).st_mtime)
 
 
-def _batches(mails: ByOwner) -> Iterator[ByOwner]:
-    batch: ByOwner = {}
-    size = count = 0
-    for account, saved in ((account, one) for account, owned in mails.items() for one in owned):
-        if batch and (size + saved.size > BATCH_BYTES or count == BATCH_MAILS):
-            yield batch
-            batch, size, count = {}, 0, 0
-        batch.setdefault(account, []).append(saved)
-        size, count = size + saved.size, count + 1
-    if batch:
-        yield batch
+def _split(items: Iterable[T], size_of: Callable[[T], int], most_bytes: int, most: int) -> Iterator[List[T]]:
+    part: List[T] = []
+    size = 0
+    for item in items:
+        if part and (size + size_of(item) > most_bytes or len(part) == most):
+            yield part
+            part, size = [], 0
+        part.append(item)
+        size += size_of(item)
+    if part:
+        yield part
 
 
 class Mailboxes(Store):
@@ -191,9 +205,9 @@ class Mailboxes(Store):
 
     # ---- the import ----
 
-    def _pack(self, path: str, mails: List[Saved], gid: int) -> List[Tuple[Saved, str]]:
-        """Returns each mail with the digest that Zimbra will give it."""
-        packed = []
+    def _pack(self, path: str, mails: List[Saved], gid: int) -> List[str]:
+        """Returns the digest that Zimbra will give each mail."""
+        digests = []
         with open(path, "xb") as file, tarfile.open(None, "w", file, format=tarfile.USTAR_FORMAT) as tar:
             os.fchown(file.fileno(), 0, gid)
             for number, saved in enumerate(mails):
@@ -202,36 +216,60 @@ class Mailboxes(Store):
                 entry = tarfile.TarInfo(f"{self._folder}/{number}.eml")
                 entry.size, entry.mtime, entry.mode = len(data), _received_time(saved), UNREAD
                 tar.addfile(entry, io.BytesIO(data))
-                packed.append((saved, base64.b64encode(hashlib.sha256(data).digest(), b"+,").decode()))
-        return packed
+                digests.append(base64.b64encode(hashlib.sha256(data).digest(), b"+,").decode())
+        return digests
 
-    def _import(self, batch: ByOwner) -> Iterator[Step]:
-        """After a failed selectMailbox no mailbox is selected, so no mail reaches the previous one."""
+    def _upload(self, batch: List[Upload]) -> Tuple[List[List[str]], str]:
+        """Returns the digests of each upload, and zmmailbox's errors. It goes on after an error. A failed
+        selectMailbox leaves no mailbox selected, so no mail reaches the previous one."""
         gid = pwd.getpwnam(self._user).pw_gid
         os.mkdir(self._work, 0o750)
         os.chown(self._work, 0, gid)
-        packed = {account: self._pack(f"{self._work}/{account}.tar", mails, gid)
-                  for account, mails in batch.items()}
-        self._host.write(f"{self._work}/commands", "".join(
-            f"selectMailbox -A {account}\n"  # as the administrator: the account may be locked
-            f'postRestURL "//?fmt=tar&resolve=skip" {self._work}/{account}.tar\n' for account in batch))
-        result = self._host.attempt(*self._tool("zmmailbox", "-z", "-t", "0", "-f", f"{self._work}/commands"),
+        digests, commands = [], ""
+        for number, upload in enumerate(batch):
+            digests.append(self._pack(f"{self._work}/{number}.tar", upload.mails, gid))
+            commands += (f"selectMailbox {upload.account}\n"
+                         f'postRestURL "//?fmt=tar&resolve=skip" {self._work}/{number}.tar\n')
+        self._host.write(f"{self._work}/commands", commands)
+        result = self._host.attempt(*self._tool("zmmailbox", "-z", "-f", f"{self._work}/commands"),
                                     timeout_s=SLOW_COMMAND_S)
         if result.code != 0:
             raise Failure(f"zmmailbox has failed: {result.message}")
-        if not self._by_account.keys() >= batch.keys():  # selectMailbox has created the mailbox.
+        return digests, result.errors
+
+    def _find_digests(self, wanted: Set[Tuple[str, str]]) -> Set[Tuple[str, str]]:
+        """Each is an account and a digest."""
+        by_account: Dict[str, List[str]] = {}
+        for account, digest in wanted:
+            by_account.setdefault(account, []).append(f"'{digest}'")
+        if not self._by_account.keys() >= by_account.keys():  # selectMailbox has created the mailbox.
             self._read_tables()
-        items = self._items({account: "blob_digest IN ('" + "', '".join(digest for _, digest in mails) + "')"
-                             for account, mails in packed.items()})
-        for account, mails in packed.items():
-            digests = {item.digest for item in items[account] if os.path.exists(self._blob(account, item))}
-            yield [saved for saved, digest in mails if digest in digests], None
-            yield [saved for saved, digest in mails if digest not in digests], (
-                f"Zimbra has not imported it for {self._addresses[account]}. The mailbox may be full, or the "
-                f"account not active; see {self._home}/log/mailbox.log")
+        items = self._items({account: f"blob_digest IN ({', '.join(digests)})"
+                             for account, digests in by_account.items()})
+        return {(account, item.digest) for account, found in items.items() for item in found
+                if os.path.exists(self._blob(account, item))}
+
+    def _import(self, batch: List[Upload]) -> Iterator[Step]:
+        digests, errors = self._upload(batch)
+        missing = {(upload.account, digest) for upload, own in zip(batch, digests) for digest in own}
+        missing -= self._find_digests(missing)
+        progressed = time.monotonic()
+        while missing and "timed out" in errors and time.monotonic() < progressed + STALL_S:
+            time.sleep(POLL_S)
+            found = self._find_digests(missing)
+            missing -= found
+            progressed = time.monotonic() if found else progressed
+        said = "".join(f". zmmailbox: {line}" for line in re.findall(r"^ERROR: (.*)", errors, re.M)[:1])
+        for (account, mails), own in zip(batch, digests):
+            yield [saved for saved, digest in zip(mails, own) if (account, digest) not in missing], None
+            yield [saved for saved, digest in zip(mails, own) if (account, digest) in missing], (
+                f"Zimbra has not imported it for {self._addresses[account]}. The mailbox may be full or in "
+                f"maintenance; see {self._home}/log/mailbox.log{said}")
 
     def deliver(self, mails: ByOwner) -> Iterator[Step]:
-        for batch in _batches(mails):
+        uploads = (Upload(account, part) for account, owned in mails.items()
+                   for part in _split(owned, lambda saved: saved.size, TAR_BYTES, TAR_MAILS))
+        for batch in _split(uploads, lambda upload: upload.size, BATCH_BYTES, BATCH_TARS):
             shutil.rmtree(self._work, ignore_errors=True)
             try:
                 yield from self._import(batch)
