@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the discarded replica has and the kept one lacks, for the administrator and for the saved tree."""
 import time
-from typing import Any, Dict, List, NamedTuple, Optional
+from typing import Any, Dict, Iterable, List, NamedTuple, Optional
 
 from base.console import Console
 from base.units import format_size
@@ -79,6 +79,13 @@ class Losses:
                 "others": self._others + len(self._older), "all": True, "remark": None, "file": None,
                 "list": [{**dict.fromkeys(COLUMNS, ""), **one.summary, "path": header.clean(one.path)}
                          for one in self._mails[:REPORTED]]}
+
+    def newer_files(self) -> List[str]:
+        """Those that may have changed since the split."""
+        return [path for path, stamp in self.comparison.different.items() if stamp.ctime_ns > self._shared_ns]
+
+    def sizes(self, paths: Iterable[str]) -> Dict[str, int]:
+        return {path: self.comparison.different[path].size for path in paths}
 
     def listing(self) -> str:
         return "".join("\t".join([one.kind if one.is_lacking or one.kind == OTHER else "older mail",

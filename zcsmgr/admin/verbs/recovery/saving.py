@@ -13,6 +13,8 @@ from base.outcome import Failure
 from verbs.recovery import tree
 from verbs.recovery.tree import Tree
 
+Sizes = Dict[str, int]  # by path
+
 
 class Tar:
     """A running tar, with a pipe for its input or its output."""
@@ -30,6 +32,15 @@ class Tar:
     def kill(self) -> None:
         self.process.kill()
         self.process.wait()
+
+
+def _find_missing(saved: Tree, needed: Sizes) -> Optional[str]:
+    for path, size in needed.items():
+        with suppress(FileNotFoundError):
+            if os.lstat(saved.files + path).st_size == size:
+                continue
+        return path
+    return None
 
 
 class Saving:
@@ -50,15 +61,16 @@ class Saving:
         if self._link_directory:
             self._host.remove(f"{self._link_directory}/{unfinished.name}")
 
-    def prepare(self, origin: Dict[str, Any]) -> Dict[str, Any]:
+    def prepare(self, origin: Dict[str, Any], needed: Sizes) -> Dict[str, Any]:
         """Finds the tree that an interrupted command has completed, and the room for a new one. An unfinished
         tree is deleted only if its source is still there."""
         complete = None
         for found in map(self._open, tree.names(self._directory)):
-            if found.is_complete:
-                complete = found.shown if found.origin == origin else complete
-            elif found.origin == origin or not (found.origin or os.path.exists(found.files)):
-                self._delete(found)
+            if not found.is_complete:
+                if found.origin == origin or not (found.origin or os.path.exists(found.files)):
+                    self._delete(found)
+            elif found.origin == origin and not _find_missing(found, needed):
+                complete = found.shown
         counts = os.statvfs(self._directory)
         return {"complete": complete, "directory": self._shown, "room": tree.room(self._directory),
                 "inodes": counts.f_favail if counts.f_files else None}
@@ -82,15 +94,15 @@ class Saving:
         except BrokenPipeError:
             self._tar.wait()
 
-    def finish(self, sizes: Dict[str, int], listing: str, contents: Dict[str, Any]) -> str:
-        """sizes: of all files that the tree must have. Returns its path."""
+    def finish(self, needed: Sizes, listing: str, contents: Dict[str, Any]) -> str:
+        """Returns the tree's path."""
         assert self._tree and self._tar and self._tar.process.stdin
         with suppress(BrokenPipeError):
             self._tar.process.stdin.close()
         self._tar.wait()
-        for path, size in sizes.items():
-            if os.lstat(self._tree.files + path).st_size != size:
-                raise Failure(f"the copy of {path} is incomplete")
+        missing = _find_missing(self._tree, needed)
+        if missing:
+            raise Failure(f"the copy of {missing} is incomplete")
         self._tree.write(tree.LIST, listing)
         tree.sync(self._host, self._directory)
         finished, self._tree = self._tree, None

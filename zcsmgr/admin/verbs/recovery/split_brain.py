@@ -8,6 +8,7 @@ The daemon decides whether a replica may be discarded; cli/recovery/recover.c ta
 worker.py on each node reads that node's replica. Nothing is discarded before the saved tree is complete, and
 a complete tree is never deleted. So the command may be interrupted anywhere, and repeated."""
 import argparse
+import hashlib
 import json
 import time
 from contextlib import suppress
@@ -18,7 +19,7 @@ from base.console import Console
 from base.estimate import Estimate
 from base.host import Host, absolute, wait_until
 from base.outcome import Failure, Interrupted, Refusal, UsageError
-from base.units import format_size
+from base.units import KIB, format_size
 from node import cluster, daemon
 from node.cluster import Json
 from verbs.recovery import read_only, recover_mail, tree, worker
@@ -27,6 +28,7 @@ from verbs.recovery.comparison import Comparison
 from verbs.recovery.losses import Losses
 from verbs.recovery.nodes import Nodes
 
+SUPERBLOCK_BYTES = 68 * KIB  # ext4 has its superblock at 1 KiB, XFS at 0, and btrfs at 64 KiB.
 DISCARD_ANYWAY = "To discard the replica and lose what only it has, add --without-saving"
 
 
@@ -87,6 +89,12 @@ class Recovery:
     def _start_worker(self, node: str) -> Worker:
         return Worker(self._nodes[node], self._here.zcsmgr[0], self._name)
 
+    def _read_superblocks(self, filesystems: List[read_only.FileSystem]) -> str:
+        """A digest that each use of the discarded replica changes. DRBD's generation may stay the same."""
+        blocks = [self._nodes[self._lost].call("read_blocks", one.disk, [0], SUPERBLOCK_BYTES)[0]
+                  for one in filesystems]
+        return hashlib.sha256("".join(blocks).encode()).hexdigest()
+
     def _compare(self, lost: Worker, kept: Worker) -> Losses:
         def ask(operation: str, ours: List[str], theirs: List[str]) -> Tuple[Any, Any]:
             lost.request(operation, ours)
@@ -124,7 +132,7 @@ class Recovery:
             copied = min(copied + len(data), total)
             self._console.progress(f"    saving: {format_size(copied)} of {format_size(total)}"
                                    f"{estimate.describe(total - copied)}")
-        return str(kept.call("finish", {path: stamp.size for path, stamp in files.items()}, losses.listing(),
+        return str(kept.call("finish", losses.sizes(files), losses.listing(),
                              {**losses.contents(), "day": time.strftime("%Y-%m-%d")}))
 
     def _show(self, service: Json, losses: Losses, kept_node: str, is_live: bool) -> None:
@@ -138,11 +146,12 @@ class Recovery:
                 None if is_live else losses.comparison.kept_written_ns // 10**9 or None)
         self._console.line()
 
-    def _save(self, service: Json, seen: str) -> str:
+    def _save(self, service: Json) -> str:
         """Returns the path of the tree on the kept node; empty if no file differs."""
         kept_side = next(side for side in service["nodes"] if side["name"] != self._lost)
         names = self._lost, kept_side["name"]
         filesystems = [read_only.on_replica(self._nodes[node], node, self._name) for node in names]
+        superblocks = self._read_superblocks(filesystems[0])
         with self._start_worker(names[0]) as lost, self._start_worker(names[1]) as kept:
             lost.request("open", filesystems[0], worker.DISCARDED)
             is_frozen = kept_side.get("storage", {}).get("suspended")
@@ -151,24 +160,27 @@ class Recovery:
             kept.call("open_saving", self._options.save_to)
             losses = self._compare(lost, kept)
             self._show(service, losses, kept_side["name"], is_live)
-            origin = {"node": self._lost, "seen": seen, "written_ns": losses.comparison.written_ns}
-            place = kept.call("prepare", origin)
+            origin = {"node": self._lost, "superblocks": superblocks,
+                      "written_ns": losses.comparison.written_ns}
+            place = kept.call("prepare", origin, losses.sizes(losses.newer_files()))
             is_saved = place["complete"] or not losses.comparison.different
             if not is_saved:
                 self._check_room(place, losses.comparison, kept_side["name"])
             self._confirm()
             path = (place["complete"] or "") if is_saved else self._copy(lost, kept, losses, origin)
+        if self._read_superblocks(filesystems[0]) != superblocks:
+            raise CannotSave(f"the replica on {self._lost} was mounted or overwritten meanwhile")
         if path:
             self._console.paragraph(f"Saved in {path} on {kept_side['name']}.")
             self._console.details["losses"]["file"] = f"{path}/{tree.LIST}"
         return str(path)
 
-    def _save_or_refuse(self, service: Json, seen: str) -> str:
+    def _save_or_refuse(self, service: Json) -> str:
         try:
             if self._console.details["losses"].get("storage", {}).get("disk") == "Inconsistent":
                 raise CannotSave(f"the replica on {self._lost} is Inconsistent: a resync has overwritten a "
                                  "part of it, so its files cannot be read")
-            return self._save(service, seen)
+            return self._save(service)
         except Failure as failure:
             if isinstance(failure, Interrupted) or failure.code == "NOT_CONFIRMED":
                 raise
@@ -208,7 +220,7 @@ class Recovery:
                 self._confirm()
             else:
                 earlier = {"node": self._lost,
-                           "saved": self._save_or_refuse(cluster.service(self._here, self._name), seen)}
+                           "saved": self._save_or_refuse(cluster.service(self._here, self._name))}
                 for host in self._nodes.connected:
                     host.run("mkdir", "--parents", "--mode=700", tree.STAGING, f"{tree.STAGING}/{self._name}")
                     host.write(self._record, json.dumps(earlier), 0o600)

@@ -7,7 +7,7 @@ the replica; or STAGING/SERVICE while the replica is not mounted. A link in the 
 
     files/        the files, with their full paths, owners and times
     list.txt      a line for each of them
-    origin.json   node, seen, written_ns: the discarded replica, and the state of both replicas
+    origin.json   node, superblocks, written_ns: identify the discarded replica and its state
     tree.json     exists only when the rest is on the disk:
                       format        1
                       day           of the saving, for the name of the folder in Zimbra
