@@ -139,6 +139,13 @@ def test_queued_mail_goes_only_to_those_who_lack_it(site):
     assert (held.stat().st_uid, held.stat().st_mode & 0o777) == (POSTFIX, 0o700)
 
 
+def test_mail_for_an_alias_is_queued_again_although_one_member_has_it(site):
+    site.write(site.saved, "ann/new/1.M1", mail(1, "team@got.com"))
+    site.write(site.saved, "spool/deferred/A/A00001", queue_file(mail(1), "team@got.com"))
+    site.recover()
+    assert site.held() == [["team@got.com"]]
+
+
 def test_stored_mail_that_the_queue_will_deliver_is_left_to_the_queue(site):
     site.write(site.saved, "ann/new/1.M1", mail(1, "ann@got.com"))
     site.write(site.live, "spool/deferred/B/B00001", queue_file(mail(1), "ann@got.com"))

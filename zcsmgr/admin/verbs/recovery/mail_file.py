@@ -41,8 +41,8 @@ class Mail(NamedTuple):
         """Those of the queue file, or the one whom the delivery to a Maildir has noted, in lower case."""
         if self.envelope:
             return [recipient.address for recipient in self.envelope.recipients]
-        return [self.fields[name].strip("<>").lower() for name in ("delivered-to", "x-original-to")
-                if name in self.fields]
+        delivered = self.fields.get("delivered-to")
+        return [delivered.strip("<>").lower()] if delivered else []
 
     def summary(self) -> Dict[str, str]:
         recipients = list(dict.fromkeys(self.recipients))

@@ -12,6 +12,7 @@ from base.host import lies_in
 from base.outcome import Refusal
 from verbs.recovery import mail_file, places
 from verbs.recovery.delivery import ByOwner, Copies, Saved, StaysAFile, Step, Store, acting_as, headings
+from verbs.recovery.mail_file import Mail
 
 
 def _mail_directories(top: str) -> Iterator[str]:
@@ -39,6 +40,13 @@ def _may_be_copy(path: str, sizes: Set[int], since_s: Optional[int]) -> bool:
         found = os.lstat(path)
         return found.st_size in sizes or (since_s is not None and found.st_ctime >= since_s)
     return False
+
+
+def _own_addresses(path: str, mail: Mail) -> List[str]:
+    """Postfix notes an alias as the recipient in each member's copy, and other members may still lack the
+    mail. So an address counts only if the Maildir's path has its name."""
+    names = path.lower().split("/")
+    return [address for address in mail.recipients if address in names or address.partition("@")[0] in names]
 
 
 def _make_folder(folder: str, mode: int) -> None:
@@ -93,7 +101,7 @@ class Maildirs(Store):
         return owner
 
     def addresses(self, owner: str, mail: Saved) -> List[str]:
-        return mail.mail.recipients
+        return _own_addresses(owner, mail.mail)
 
     def find(self, wanted: ByOwner, since_s: Optional[int]) -> Copies:
         found: Copies = set()
@@ -111,8 +119,8 @@ class Maildirs(Store):
         directories = (one for top in self._directories for one in _mail_directories(top)
                        if _may_be_copy(one, set(), since_s))
         candidates = (path for path in _files(directories) if _may_be_copy(path, set(), since_s))
-        return {(address, identity) for _, mail, identity in mail_file.find(candidates, headings(queued))
-                for address in mail.recipients}
+        return {(address, identity) for path, mail, identity in mail_file.find(candidates, headings(queued))
+                for address in _own_addresses(os.path.dirname(path), mail)}
 
     def deliver(self, mails: ByOwner) -> Iterator[Step]:
         for saved in (one for owned in mails.values() for one in owned):
