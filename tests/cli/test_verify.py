@@ -5,6 +5,7 @@ import os
 import pathlib
 import signal
 import sys
+import tarfile
 
 import pytest
 
@@ -18,9 +19,15 @@ SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
 ENTER = """exec unshare --mount --uts --net sh -ec 'cd {folder}; hostname astapor
 mount --bind /dev/null dev/null; mount --bind /dev/urandom dev/urandom
 mount --rbind dev /dev; mount --bind lib /var/lib
-mount --bind empty /proc/sys/vm; mount --bind empty /sys
+mount -t tmpfs none /run; mount --bind empty /proc/sys/vm; mount --bind empty /sys
 PATH={folder}/tools:$PATH exec {zcsmgr} --socket {folder}/socket "$@"' sh "$@"
 """
+SSH = """while [ $# -gt 1 ]; do shift; done
+exec unshare --mount --uts sh -ec 'hostname braavos; mount --bind {folder}/peer /var/lib
+exec sh -c "$0"' "$1"
+"""
+NODELIST = """n=0; for name in astapor braavos; do n=$((n + 1))
+printf "nodelist.node.$n.%s (str) = %s\\n" nodeid $n name $name ring0_addr 192.0.2.$n; done"""
 REPAIR = ("--repair", "--from", "astapor", "--yes")
 FLIPPED = {"differ": [(1000, 1)]}
 OBJECT = "differing replicas of zimbra/drbd"
@@ -42,10 +49,12 @@ class Node(FakeServer):
         self.folder, self.config = folder, folder / "zcsmgr.conf"
         self.status, self.findings = situations.healthy(), []
         self.status["config"]["path"] = str(self.config)
-        for name in "dev", "lib", "empty", "tools":
+        for name in "dev", "lib", "peer", "empty", "tools":
             (folder / name).mkdir()
-        for name in "dev/null", "dev/urandom", "dev/kmsg", "zcsmgr.conf":
+        for name in "dev/null", "dev/urandom", "dev/kmsg", "zcsmgr.conf", "peer/disk":
             (folder / name).touch(0o600)
+        for name, text in ("ssh", SSH.format(folder=folder)), ("corosync-cmapctl", NODELIST):
+            script(folder / "tools" / name, text)
         tools = pathlib.Path(__file__).with_name("verifying_drbd.py")
         for name in "drbdadm", "drbdsetup", "modinfo":
             script(folder / "tools" / name, f'exec {sys.executable} -IS {tools} {folder} {name} "$@"')
@@ -72,6 +81,15 @@ class Node(FakeServer):
 
     def drbd(self, key):
         return json.loads((self.folder / "drbd.json").read_text())[key]
+
+    def has_verified_difference(self, **more):
+        self.has(volume(FLIPPED))
+        verify(1)
+        self.has(volume(FLIPPED, marks={1000: 1}), **more)
+
+    def write_on_standby(self, block, data):
+        with open(self.folder / "peer/disk", "r+b") as disk:
+            os.pwrite(disk.fileno(), data, block * 4096)
 
     def wait_for(self, key, value):
         until(f"{key} is {value}", lambda: self.drbd(key) == value, DEADLINE_S)
@@ -222,19 +240,20 @@ def test_a_service_that_fails_does_not_hold_up_the_next(node):
     ({}, ["wiki"], 1, "there is no service wiki"),
     ({}, ["--repair"], 3, "--from NODE"),
     ({}, ["--from", "astapor"], 3, "--repair"),
+    ({}, ["--without-saving"], 3, "--repair"),
     ({}, ["--repair", "--from", "lys"], 1, "there is no node lys"),
     ({}, ["--repair", "--from", "braavos", "--yes"], 1, "`zcsmgr move zimbra braavos`"),
     ({}, REPAIR[:-1], 1, "add --yes"),
     ({"adjust": "drbdsetup-84 net-options ipv4:192.0.2.1:7788"}, REPAIR, 1, "`drbdadm adjust r0`"),
 ])
 def test_a_refusal_names_the_fix_and_leaves_drbd_alone(node, drbd, arguments, exit_code, text):
-    node.has(volume(marks={1000: 1}), **drbd)
+    node.has_verified_difference(**drbd)
     assert text in verify(exit_code, *arguments)["text"]
     assert node.drbd("calls") == []
 
 
 def test_a_move_voids_the_confirmation_of_a_repair(node, terminal):
-    node.has(volume(marks={1000: 1}))
+    node.has_verified_difference()
     screen = terminal("verify", *REPAIR[:-1])
     screen.expect("[y/N]")
     assert "4 KiB on braavos will be overwritten with the data of astapor" in screen.seen
@@ -244,7 +263,7 @@ def test_a_move_voids_the_confirmation_of_a_repair(node, terminal):
 
 
 def test_a_killed_repair_leaves_drbd_connected(node, terminal):
-    node.has(volume(marks={1000: 1}))
+    node.has_verified_difference()
     screen = terminal("verify", *REPAIR)
     node.wait_for("connection", "StandAlone")
     os.killpg(screen.process.pid, signal.SIGKILL)
@@ -252,5 +271,85 @@ def test_a_killed_repair_leaves_drbd_connected(node, terminal):
 
 
 def test_a_repair_is_not_done_while_blocks_are_marked(node):
-    node.has(volume(marks={1000: 1}), resyncs=False)
+    node.has_verified_difference(resyncs=False)
     verify(5, *REPAIR, "--timeout", "1")
+
+
+@BOTH_VERSIONS
+@pytest.mark.parametrize("verified_on", ["lib", "peer"])
+def test_a_repair_first_saves_the_blocks_of_the_standby(node, version, verified_on):
+    node.has(volume({"differ": [(7, 1), (1000, 2000)]}), version=version)
+    node.write_on_standby(7, b"one mail")
+    node.write_on_standby(2999, b"another mail")
+    verify(1)
+    (node.folder / "lib/zcsmgr-verify").rename(node.folder / verified_on / "zcsmgr-verify")
+    answer = verify(0, *REPAIR)
+    path = node.folder / "lib" / pathlib.Path(answer["saved"]).relative_to("/var/lib")
+    assert answer["saved"] in answer["text"] and path.stat().st_mode & 0o777 == 0o600
+    disk = bytearray(3000 * 4096)
+    with tarfile.open(path) as archive:
+        assert sum(member.size for member in archive) == 2001 * 4096
+        for member in archive:
+            offset = int(member.name.removeprefix("r0/0/"))
+            disk[offset:offset + member.size] = archive.extractfile(member).read()
+    assert (disk.find(b"one mail"), disk.find(b"another mail")) == (7 * 4096, 2999 * 4096)
+
+
+def marked_by_hand(node):
+    node.has(volume(marks={1000: 1}))
+
+
+def marked_since(node):
+    node.has_verified_difference()
+    node.has(volume(marks={1000: 1, 7: 1}))
+
+
+def marked_after_a_resync(node):
+    node.has_verified_difference()
+    record = node.folder / "lib/zcsmgr-verify/zimbra.json"
+    record.write_text(record.read_text().replace('"different"', '"resynced"'))  # as the daemon's check does
+    node.has(volume(marks={7: 1}))
+
+
+def marked_by_an_aborted_run(node):
+    node.has_verified_difference()
+    (node.folder / "lib/zcsmgr-verify").rename(node.folder / "peer/zcsmgr-verify")
+    node.has(volume({"differ": [(7, 1)], "aborted": True}))
+    verify(2)
+
+
+def too_many_blocks(node):
+    node.has(volume({"differ": [(0, 100000)]}))
+    verify(1)
+
+
+def unreadable_disk(node):
+    node.has_verified_difference()
+    (node.folder / "peer/disk").unlink()
+
+
+def full_system_disk(node):
+    node.has_verified_difference()
+    enter = node.folder / "zcsmgr"
+    enter.write_text(enter.read_text().replace(
+        "mount --bind lib /var/lib", "mount -t tmpfs -o size=1m none /var/lib; cp -a lib/. /var/lib"))
+
+
+def no_login(node):
+    node.has_verified_difference()
+    script(node.folder / "tools/ssh", "echo 'Permission denied' >&2; exit 255")
+
+
+@pytest.mark.parametrize("arrange, text", [
+    (marked_by_hand, "`zcsmgr verify zimbra`"), (marked_since, "`zcsmgr verify zimbra`"),
+    (marked_after_a_resync, "`zcsmgr verify zimbra`"), (marked_by_an_aborted_run, "`zcsmgr verify zimbra`"),
+    (too_many_blocks, "could not list"), (unreadable_disk, "/var/lib/disk"), (full_system_disk, "free"),
+    (no_login, "--login USER")])
+def test_a_repair_that_cannot_save_overwrites_only_with_an_option(node, arrange, text):
+    arrange(node)
+    marks = node.drbd("volumes")[0]["marks"]
+    answer = verify(1, *REPAIR)
+    assert answer["code"] == "CANNOT_SAVE" and text in answer["text"] and "--without-saving" in answer["text"]
+    assert node.drbd("volumes")[0]["marks"] == marks and not list(node.folder.glob("lib/*/saved/*"))
+    (node.folder / "peer/disk").touch()
+    assert "saved" not in verify(0, *REPAIR, "--without-saving")

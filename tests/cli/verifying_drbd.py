@@ -2,7 +2,8 @@
 """verifying_drbd.py FOLDER TOOL ARGUMENT...: drbdadm, drbdsetup and modinfo for test_verify.py.
 
 The state is in FOLDER/drbd.json. Each verification of a volume takes the next entry of its "runs"; the last
-one repeats. As in DRBD, a run without --start continues the previous one, and only a resync clears marks."""
+one repeats. As in DRBD, a run without --start continues the previous one, and only a resync clears marks.
+It also fills the standby's disk with zeros."""
 import json
 import os
 import sys
@@ -53,8 +54,8 @@ def events():
 
 
 def dump_xml():
-    volumes = "".join('<volume vnr="{number}"><device minor="{minor}"/></volume>'.format(**one)
-                      for one in chosen())
+    volume = '<volume vnr="{number}"><device minor="{minor}"/><disk>/var/lib/disk</disk></volume>'
+    volumes = "".join(volume.format(**one) for one in chosen())
     print(f'<resource><host name="astapor">{volumes}</host><host name="braavos">{volumes}</host></resource>')
 
 
@@ -90,6 +91,9 @@ def disconnect():
 def resync():
     drbd["connection"] = "Connected"
     for volume in chosen() if drbd["resyncs"] else []:
+        with open(f"{folder}/peer/disk", "r+b") as disk:
+            disk.truncate(0)
+            disk.truncate(BLOCKS * 4096)
         volume.update(marks={}, runs=[{}])
     save()
 

@@ -6,7 +6,7 @@ import json
 import pytest
 
 from support.lab.watched import NAMES
-from support.vm.machines import Machines
+from support.vm.machines import SSH_LOGIN, Machines
 from support.vm.resync_rate import rate
 
 # Beyond the file system, so that no mail overwrites them. The third is the last block of the volume.
@@ -71,7 +71,13 @@ def test_flipped_blocks_are_found_and_repaired(lab, mail, active, passive):
     # On a busy host, the backlog of the move makes health checks time out.
     lab.until("the service is healthy", lambda: lab.service(passive)["users"]["state"] == "served", 60)
     servers = lab.suite(passive)
-    assert verify(lab, passive, "--repair", "--from", NAMES[passive - 1], "--yes")[0] == 0
+    bad = read_blocks(lab, active)
+    for node in lab.nodes:
+        lab.exec(node, "sh", "-ec", SSH_LOGIN, timeout=180)
+    code, answer = verify(lab, passive, "--repair", "--from", NAMES[passive - 1], "--yes")
+    assert code == 0
+    saved = [f"tar -xOf {answer['saved']} optzimbra/0/{block * 4096} | md5sum" for block in BLOCKS]
+    assert lab.exec(passive, "sh", "-c", "\n".join(saved)).stdout == bad
     assert [read_blocks(lab, node) for node in lab.nodes] == [good, good]
     assert not any(lab.is_told(node, WARNING) for node in lab.nodes)
     assert lab.service(active)["verification"]["result"] == "resynced"

@@ -4,13 +4,14 @@ import argparse
 import time
 from typing import List
 
+from base import ssh
 from base.console import Console
 from base.host import LONG_S, Host
 from base.outcome import Failure, Interrupted, Refusal, Timeout, UsageError
 from base.units import format_size
 from node import cluster
 from node.cluster import Json
-from verbs.verify import record, volumes
+from verbs.verify import record, saving, volumes
 from verbs.verify.compare import Comparison, compare
 from verbs.verify.publish import publish
 from verbs.verify.repair import repair
@@ -27,6 +28,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", nargs="?")
     parser.add_argument("--from", dest="source")
     parser.add_argument("--yes", action="store_true")
+    parser.add_argument("--login", type=ssh.parse_user)
+    parser.add_argument("--without-saving", action="store_true")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--repair", action="store_true")
     mode.add_argument("--if-active", action="store_true")
@@ -70,15 +73,18 @@ def report(console: Console, service: str, found: Comparison) -> None:
 def verify(host: Host, console: Console, service: Json, status: Json, deadline: float) -> str:
     name = service["name"]
     differing = skipped = 0
+    comparisons = []
     record.update(host, name, unfinished=int(time.time()))
     for volume in volumes.find_idle(host, service, status["node"], status["config"]["path"]):
         found = compare(host, console, volume, deadline)
+        comparisons.append(found)
         report(console, name, found)
         differing += found.differing_bytes
         skipped += found.skipped_bytes
         if differing:  # at once, since the next volume may be aborted
             record.set_result(host, name, differing, skipped)
     record.set_result(host, name, differing, skipped)
+    saving.write_list(host, name, comparisons)
     record.update(host, name, unfinished=None)
     if differing:
         raise Different(f"{name}: the replicas differ. Decide which node has the good data, and run "
@@ -112,13 +118,14 @@ def verify_all(host: Host, console: Console, services: List[Json], status: Json,
 def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     if options.repair != (options.source is not None):
         raise UsageError("a repair needs both --repair and --from NODE, the node with the good data")
+    if (options.login or options.without_saving) and not options.repair:
+        raise UsageError("--login and --without-saving are for --repair")
     deadline = time.monotonic() + (options.timeout or LONG_S)
     status = cluster.status(host)
     services = choose_services(options, host, status)
     if not options.repair:
         return verify_all(host, console, services, status, deadline)
     with record.locked():
-        text = repair(host, console, services[0], options.source, status["config"]["path"], options.yes,
-                      deadline)
+        text = repair(host, console, services[0], options, status["config"]["path"], deadline)
     publish(host, console, services[0]["name"], status)
     return text

@@ -26,10 +26,12 @@ LONGEST_WRITEBACK_S = 120.0
 
 
 class Comparison(NamedTuple):
-    volume: Volume
+    volume: Volume  # with its state after the last run
     different: List[range]  # of blocks
     unconfirmed_bytes: int  # differed once, and could not be compared again
     skipped_bytes: int
+    suspect: List[range]  # the blocks that no run has found equal
+    are_all_listed: bool  # no block outside `suspect` differs
 
     @property
     def differing_bytes(self) -> int:
@@ -105,4 +107,6 @@ def compare(host: Host, console: Console, volume: Volume, deadline: float) -> Co
     if not confirmed and (unconfirmed or suspects.unlisted):
         raise Failure(f"{volume.name}: some blocks may differ, and could not be compared again. Repeat the "
                       "command when the service writes less", "VERIFY_INCOMPLETE")
-    return Comparison(volume, ranges(confirmed), unconfirmed * BLOCK_BYTES, skipped * BLOCK_BYTES)
+    are_all_listed = first.different.count <= scan.KEPT_BLOCKS and not suspects.unlisted
+    return Comparison(volumes.refresh(host, volume), ranges(confirmed), unconfirmed * BLOCK_BYTES,
+                      skipped * BLOCK_BYTES, ranges(suspects.blocks), are_all_listed)

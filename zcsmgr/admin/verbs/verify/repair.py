@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Resyncs the marked blocks from the active node. The other direction would change blocks below a mounted
 file system, which has the old data in its caches."""
+import argparse
 import re
 import subprocess
 import time
@@ -14,6 +15,7 @@ from base.outcome import Failure, Refusal, Timeout
 from base.units import format_size
 from node import cluster
 from verbs.verify import record, volumes
+from verbs.verify.saving import Saver
 from verbs.verify.volumes import Volume
 
 RECONNECT_S = 120.0
@@ -97,18 +99,25 @@ def find_marked(host: Host, idle: List[Volume]) -> List[List[Volume]]:
     return groups
 
 
-def repair(host: Host, console: Console, service: cluster.Json, source: str, config: str, yes: bool,
+def repair(host: Host, console: Console, service: cluster.Json, options: argparse.Namespace, config: str,
            deadline: float) -> str:
-    name = service["name"]
+    name, source = service["name"], options.source
     require_source(host, name, source)
     groups = find_marked(host, volumes.find_idle(host, service, source, config))
     if not groups:
         return f"{name}: nothing to repair; no block is marked as out of sync."
-    size = format_size(sum(volume.state.out_of_sync for group in groups for volume in group))
+    marked = [volume for group in groups for volume in group if volume.state.out_of_sync]
+    size = format_size(sum(volume.state.out_of_sync for volume in marked))
     target = next(node for node in service["nodes"] if node != source)
-    console.paragraph(f"{name}: {size} on {target} will be overwritten with the data of {source}. This "
-                      "cannot be undone. The service keeps running, but cannot fail over during the resync.")
-    console.confirm(f"Overwrite these blocks on {target}?", yes)
+    saver = None if options.without_saving else Saver(host, console, name, marked, target, options.login)
+    saving = "The blocks that differ are saved first" if saver else "This cannot be undone"
+    console.paragraph(f"{name}: {size} on {target} will be overwritten with the data of {source}. {saving}. "
+                      "The service keeps running, but cannot fail over during the resync.")
+    console.confirm(f"Overwrite these blocks on {target}?", options.yes)
+    saved = saver.save() if saver else ""
+    if saved:
+        console.details["saved"] = saved
+        console.line(f"{name}: saved the blocks of {target} in {saved}")
     for group in groups:
         require_source(host, name, source)  # A move would have reversed the direction.
         volumes.require_idle(volumes.refresh(host, group[0]))
@@ -116,4 +125,5 @@ def repair(host: Host, console: Console, service: cluster.Json, source: str, con
         await_resync(host, console, group, deadline)
     if record.read(host, name)["result"] == "different":
         record.update(host, name, result="resynced", differing_bytes=0)
-    return f"{name}: resynced {size} from {source} to {target}. To confirm it, run `zcsmgr verify {name}`."
+    text = f"{name}: resynced {size} from {source} to {target}. To confirm it, run `zcsmgr verify {name}`."
+    return f"{text} The old blocks stay in {saved} until you remove it." if saved else text
