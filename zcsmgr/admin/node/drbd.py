@@ -72,6 +72,12 @@ def peer_slots(host: Host) -> int:
     return 1 if module_version(host).startswith("8.") else PEER_SLOTS
 
 
+def generations(host: Host, volume: Volume) -> List[int]:
+    """The current and earlier generation identifiers of an attached replica, without the role's bit."""
+    output = host.attempt("drbdadm", "get-gi", volume.name).output
+    return [int(one, 16) & ~1 for one in re.findall(r"\b[0-9A-F]{16}\b", output)]
+
+
 def metadata_size(disk_size: int, slots: int) -> int:
     bitmap = round_up(disk_size, 4 * KIB * BYTES_PER_BITMAP_BYTE) // BYTES_PER_BITMAP_BYTE
     return slots * bitmap + FIXED_METADATA

@@ -45,10 +45,28 @@ class Replicas:
         raise Refusal(f"the section `on {job.node}` of {old.resource} has no `disk` of its own. Enter {disk} "
                       f"there, on {job.here.name}")
 
+    def _require_no_own_writes(self, volume: drbd.Volume) -> None:
+        """The refusal of any other disk with data advises erasing it. A replica that was given up, or is in a
+        split brain, has a generation that this node has never had."""
+        here, new = self._job.here, self._job.new
+        own, = (one for one in drbd.section(here, volume.resource, here.uname).volumes
+                if one.number == volume.number)
+        if not any(one.uuid and not disks.is_metadata(one) and disks.has_filesystem(here, own.disk, one.uuid)
+                   for one in disks.signatures(new, volume.disk)):
+            return
+        generation, _ = disks.generation(new, volume.disk)
+        if generation and int(generation, 16) in drbd.generations(here, own):
+            return
+        fix = (f"Reboot {new.name} with it. If `zcsmgr why` then asks you to choose a replica, "
+               "`zcsmgr recover-split-brain` saves them. Or give" if self._job.options.disk_only else "Give")
+        raise Refusal(f"{volume.disk} holds a replica that may have writes which {here.name} lacks. Do not "
+                      f"erase it. {fix} an empty disk with --disk")
+
     def _require_fit(self, volume: drbd.Volume) -> None:
         new = self._job.new
         if not disks.number(new, volume.disk):
             raise missing_disk.refusal(new, volume, self._data_size(volume))
+        self._require_no_own_writes(volume)
         disks.require_empty(new, volume.disk)
         if volume.meta_disk:
             disks.require_empty(new, volume.meta_disk, "" if self._job.options.disk_only else None)
@@ -60,7 +78,11 @@ class Replicas:
 
     def check(self) -> None:
         job = self._job
-        if job.options.disk and self.volumes:
+        if not self.volumes:
+            job.review.obstacle("state", job.new, "its disks are attached, so there is none to replace. See "
+                                "`zcsmgr why`. After a split brain or a rollback, "
+                                "`zcsmgr recover-split-brain` saves its files and resyncs it")
+        elif job.options.disk:
             with job.review.collecting("disk", job.new):
                 self._use_disk(disks.stable_path(job.new, job.options.disk))
         for volume in self.volumes:

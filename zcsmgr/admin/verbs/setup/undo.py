@@ -7,7 +7,7 @@ from typing import Any, Dict
 from base.changes import undo_action
 from base.outcome import Failure, Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
-from node import cluster, daemon, drbd, fencing, replica
+from node import cluster, daemon, drbd, fencing, replica, systemd
 from verbs.setup import arguments, files, former_replicas
 from verbs.setup.adopt import cutover
 from verbs.setup.spec import Pair
@@ -90,7 +90,9 @@ def run(pair: Pair, options: argparse.Namespace) -> str:
                for entry in reversed(record.undo) if not record.has(entry.get("unless", ""))]
     daemon.check_never_ran(pair.review, record, pair.peer)
     pair.review.conclude()
-    if record.has(daemon.start_mark(pair.peer)) and not record.has(BEGUN):
+    # After an interruption, the pair may have served again for as long as the peer had its daemon.
+    if record.has(daemon.start_mark(pair.peer)) and (not record.has(BEGUN) or
+                                                     systemd.is_wanted(pair.peer, daemon.UNIT)):
         _require_newest_data(pair)
         actions.insert(0, Action(pair.here, f"zcsmgr stop {pair.spec.service}", never,
                                  lambda: _stop_service(pair)))
