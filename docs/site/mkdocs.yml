@@ -51,6 +51,7 @@ nav:
           - docs/dev/design.md
           - docs/dev/fencing-rules.md
           - docs/dev/rollback-rules.md
+          - docs/dev/overwrites.md
           - docs/dev/exceptions.md
           - docs/dev/check-errors.md
           - docs/dev/zimbra-start.md
