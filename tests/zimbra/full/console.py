@@ -18,14 +18,16 @@ class Error(Exception):
         super().__init__(f"ERROR: {code} ({text})")
 
 
-def call_mailboxd() -> None:
+def call_mailboxd(data: bytes = b"", seconds: float = 300, **headers: str) -> None:
     """Waits while it loads. The call also empties its cache of accounts."""
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
     try:
-        connection = http.client.HTTPSConnection("127.0.0.1", ADMIN_PORT, timeout=300, context=tls)
-        connection.request("GET", "/")
+        connection = http.client.HTTPSConnection("127.0.0.1", ADMIN_PORT, timeout=seconds, context=tls)
+        connection.request("POST", "/", data, headers)
         connection.getresponse()
+    except TimeoutError as error:
+        raise Error("zclient.IO_ERROR", "Read timed out") from error
     except OSError as error:
         raise Error("zclient.IO_ERROR", f"invoke {error.strerror}, server: localhost") from error
 
@@ -45,13 +47,11 @@ def succeeds(action: Callable[..., object], *arguments: str) -> bool:
     return True
 
 
-def interact(path: Optional[str], prompt: Callable[[], str], execute: Callable[..., object]) -> bool:
-    """Goes on after an error. Returns whether there was none."""
-    is_clean = True
+def interact(path: Optional[str], prompt: Callable[[], str], execute: Callable[..., object]) -> None:
+    """Goes on after an error."""
     print(prompt(), end="", flush=True)
     with open(path, encoding="utf-8") if path else sys.stdin as lines:
         for line in lines:
             if words := shlex.split(line):
-                is_clean &= succeeds(execute, *words)
+                succeeds(execute, *words)
             print(prompt(), end="", flush=True)
-    return is_clean

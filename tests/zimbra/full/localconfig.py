@@ -35,6 +35,7 @@ DEFAULTS = {
     "mysql_port": "7306",
     "mysql_root_password": "zimbra",
     "mysql_socket": "/opt/zimbra/data/tmp/mysql/mysql.sock",
+    "socket_so_timeout": "30000",
     "zmconfigd_listen_port": "7171",
     "zmconfigd_startup_pause": "60",
 }

@@ -9,9 +9,10 @@ import sys
 import time
 from collections.abc import Callable
 from typing import Optional
-from urllib.parse import unquote
+from urllib.parse import parse_qsl, unquote
 
 import accounts
+import archives
 import description
 import directory
 import imap
@@ -65,7 +66,7 @@ def deliver(stream: Stream, sender: str, recipients: list[accounts.Account], tex
                 store.Mailbox(account).add(mail)
                 send(stream, b"250 stored\r\n")
             except store.OverQuota:
-                send(stream, b"552 5.2.2 Over quota\r\n")
+                send(stream, b"452 4.2.2 Over quota\r\n")
 
 
 def converse(stream: Stream) -> None:
@@ -112,9 +113,13 @@ def http(stream: Stream) -> None:
 
 
 def administer(stream: Stream) -> None:
-    """zmprov calls here when it has changed an account."""
+    """zmprov calls here when it has changed an account, and zmmailbox with a file to import."""
+    headers = read_headers(stream)
     accounts.cache.clear()
-    http(stream)
+    if "Account" in headers and (account := accounts.find(headers["Account"])):
+        data = stream.read(int(headers["Content-Length"]))
+        archives.import_mail(store.Mailbox(account), data, dict(parse_qsl(headers["Query"])))
+    send(stream, b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n")
 
 
 def bind(*ports: int) -> dict[int, socket.socket]:

@@ -2,24 +2,20 @@
 """zmmailbox -z [-t SECONDS] [-m ACCOUNT [-A]] [-f FILE | COMMAND...]
 
 As in Zimbra, a script goes on after an error and exits with 0, and an import does not report what it skips.
-Unlike Zimbra's, this program writes to the store itself."""
+mailboxd goes on with an import when this program has ended, or has waited for socket_so_timeout."""
 
 import getopt
-import io
-import json
 import sys
-import tarfile
-from pathlib import PurePosixPath
-from typing import IO, Optional
-from urllib.parse import parse_qsl, urlsplit
+from pathlib import Path
+from typing import Optional
+from urllib.parse import parse_qsl, urlencode, urlsplit
 
 import accounts
+import archives
 import store
 from console import Error, call_mailboxd, interact, require_entry, succeeds
-from standin import obey_knobs
 
-MAX_LINE_BYTES = 10240  # zimbra_lmtp_max_line_length
-OWNER_WRITE = 0o200  # An entry without this bit is unread.
+SILENCE_S = int(store.CONFIG["socket_so_timeout"]) / 1000  # As in Zimbra, -t does not change it.
 
 
 def format_size(size: int) -> str:
@@ -36,47 +32,20 @@ def read_query(url: str) -> dict[str, str]:
     return query
 
 
-def export_mail(mailbox: store.Mailbox, output: IO[bytes], is_compressed: bool) -> None:
-    with tarfile.open(fileobj=output, mode="w|gz" if is_compressed else "w|") as archive:
-        for path, folder in mailbox.folders().items():
-            for mail in mailbox.mails(folder):
-                meta = json.dumps({"id": mail.uid}).encode()
-                for suffix, data in ((".meta", meta), ("", store.read_blob(mail.blob))):
-                    entry = tarfile.TarInfo(f"{path}/{mail.uid:010}.eml{suffix}")
-                    entry.size, entry.mtime = len(data), mail.date
-                    entry.mode = 0o644 if "Seen" in mail.flags else 0o444
-                    archive.addfile(entry, io.BytesIO(data))
-
-
-def import_mail(mailbox: store.Mailbox, archive: tarfile.TarFile) -> None:
-    """Only a mail that Zimbra has exported, with a .meta entry, is skipped if its folder has it."""
-    has_meta = False
-    for entry in archive:
-        has_meta |= entry.name.endswith(".meta")
-        if not entry.name.endswith(".eml") or not (file := archive.extractfile(entry)):
-            continue
-        text, path = file.read(), str(PurePosixPath(entry.name).parent).strip("/.") or "Inbox"
-        folder = mailbox.find_folder(path) or mailbox.create_folder(path)
-        if max(map(len, text.split(b"\n"))) > MAX_LINE_BYTES or has_meta and mailbox.has(folder, text):
-            continue
-        with store.incoming(text) as mail:
-            mailbox.add(mail, folder, int(entry.mtime), r"\Seen" if entry.mode & OWNER_WRITE else "")
-        obey_knobs("zmmailbox-import")
-
-
 class Session:
     def __init__(self, is_script: bool) -> None:
         self.is_script = is_script
         self.mailbox: Optional[store.Mailbox] = None
-        self.prompt = "mbox> "
+        self.prompt, self.is_admin = "mbox> ", False
 
     def select(self, *words: str) -> None:
         self.mailbox = None
         as_admin, (key,) = getopt.getopt(list(words), "A", ["admin-priv"])
         account = accounts.from_entry(require_entry(key))
-        if account.status != "active" and not as_admin:
+        if account.status == "maintenance":
             raise Error("service.AUTH_EXPIRED", "auth credentials have expired")
         self.mailbox, self.prompt = store.Mailbox(account), f"mbox {account.name}> "
+        self.is_admin = bool(as_admin)
         if self.is_script:
             size, count, unread = self.mailbox.totals()
             print(f"mailbox: {account.name}, size: {format_size(size)}, messages: {count}, unread: {unread}\n"
@@ -86,27 +55,23 @@ class Session:
         if not self.mailbox:
             raise Error("zclient.CLIENT_ERROR",
                         "no mailbox opened. select one with authenticate/adminAuthenticate/selectMailbox")
+        if self.is_admin:  # REST does not take an administrator's token.
+            raise Error("service.FAILURE", "system failure: POST failed, status=401 401")
         return self.mailbox
 
     def get(self, *words: str) -> None:
         options, (url,) = getopt.getopt(list(words), "o:")
         mailbox, is_compressed = self.selected(), read_query(url)["fmt"] == "tgz"
         with open(options[0][1] if options else sys.stdout.fileno(), "wb", closefd=bool(options)) as output:
-            export_mail(mailbox, output, is_compressed)
+            archives.export_mail(mailbox, output, is_compressed)
 
     def post(self, url: str, path: str) -> None:
-        mailbox, query = self.selected(), read_query(url)
+        account, query = self.selected().account, urlencode(read_query(url))
         try:
-            file = open(path, "rb")
+            data = Path(path).read_bytes()
         except OSError as error:
             raise Error("zclient.CLIENT_ERROR", f"file not found: {path}") from error
-        if query.get("resolve") == "reset":
-            mailbox.delete([mail for folder in mailbox.folders().values() for mail in mailbox.mails(folder)])
-        try:
-            with file, tarfile.open(fileobj=file, mode="r|gz" if query["fmt"] == "tgz" else "r|") as archive:
-                import_mail(mailbox, archive)
-        except (store.OverQuota, tarfile.TarError, *store.Failure):
-            pass
+        call_mailboxd(data, SILENCE_S, Account=account.id, Query=query)
 
     def execute(self, verb: str, *arguments: str) -> None:
         commands = {("sm", "selectMailbox"): self.select, ("gru", "getRestURL"): self.get,

@@ -109,7 +109,10 @@ def execute(verb: str, *arguments: str) -> None:
 def main() -> bool:
     if USES_MAILBOXD and not succeeds(call_mailboxd):
         return False
-    return succeeds(execute, *WORDS) if WORDS else interact(OPTIONS.get("-f"), lambda: "prov> ", execute)
+    if WORDS:
+        return succeeds(execute, *WORDS)
+    interact(OPTIONS.get("-f"), lambda: "prov> ", execute)
+    return True
 
 
 if __name__ == "__main__":
