@@ -53,16 +53,28 @@ def _move_all(console: Console, here: Host, source: Host, staging: str, director
         tree.delete(source, path)
 
 
+def _reach_peers(nodes: Nodes, service: Json) -> Tuple[List[Host], List[str]]:
+    """Also returns why the others cannot be asked. The service may have started on the discarded node."""
+    peers, problems = [], []
+    for node in (side["name"] for side in service["nodes"] if side["name"] != nodes.own_name):
+        try:
+            peers.append(nodes[node])
+        except Interrupted:
+            raise
+        except Failure as failure:
+            problems.append(f"cannot look for saved files on the system disk of {node}: {failure}")
+    return peers, problems
+
+
 def gather(console: Console, nodes: Nodes, service: Json, may_move: bool) -> Tuple[List[Tree], List[str]]:
     """Returns the trees that this node can read, and a description of each that only the peer can.
     service: from the status."""
     here, staging = nodes.here, f"{tree.STAGING}/{service['name']}"
-    staging_nodes = {one["node"] for one in service.get("saved", []) if one["path"].startswith(staging)}
-    peers = [nodes[node] for node in staging_nodes - {nodes.own_name}]
+    peers, problems = _reach_peers(nodes, service)
     directories = {staging: staging}  # by the path that is shown
     for first in read_only.on_replica(here, nodes.own_name, service["name"])[:1]:
         shown = f"{first.directory}/{places.SAVED}"
-        moves = may_move and bool(peers or tree.names(staging))
+        moves = may_move and any(host.matches(f"{staging}/*") for host in (here, *peers))
         if os.path.ismount(first.directory) and (moves or os.path.lexists(shown)):
             directories[shown] = tree.pin_private(f"{tree.pin(first.directory)}/{places.SAVED}", shown)
             for source in [here, *peers] if may_move else []:
@@ -70,4 +82,8 @@ def gather(console: Console, nodes: Nodes, service: Json, may_move: bool) -> Tup
     trees = [Tree(here, f"{directory}/{name}", os.path.realpath(f"{shown}/{name}"))
              for shown, directory in directories.items() for name in tree.names(directory)
              if os.path.isdir(f"{directory}/{name}")]
+    if problems and not trees:
+        raise Failure(f"{nodes.own_name} has no saved files, and {problems[0]}")
+    for problem in problems:
+        console.paragraph(f"Note: {nodes.own_name} {problem}.")
     return trees, [f"{path} on {peer.name}" for peer in peers for path in _complete_trees(peer, staging)]
