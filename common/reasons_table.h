@@ -209,12 +209,12 @@
 	REASON(WHY_BOTH_OUTDATED, ERROR, "{service}: DRBD is connected, but both replicas are Outdated, as after a resync from an Outdated one", "The replicas are equal, but may lack writes that only a replaced disk had. To accept that, shut {node} down, run `zcsmgr confirm-down {node} --accept-loss` on its peer, and boot {node} once the service runs") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date", "") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet", "") \
-	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks", "Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
-	REASON(WHY_UNRELATED_DATA, ERROR, "{service}: DRBD refuses to connect, because the replicas have no common data generation (unrelated data), as after a restore from an old backup", "Choose the one to overwrite completely with `zcsmgr recover-split-brain {service} --discard NODE`") \
+	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks", "Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows and saves the mail that only NODE has") \
+	REASON(WHY_UNRELATED_DATA, ERROR, "{service}: DRBD refuses to connect, because the replicas have no common data generation (unrelated data), as after a restore from an old backup", "Choose the one to overwrite completely with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows and saves the mail that only NODE has") \
 	REASON(WHY_DISK_HELD, NOTICE, "{service}: DRBD connects only when zcsmgrd on {node} has answered", "If it does not run there, start it: `systemctl start zcsmgr`") \
 	REASON(WHY_ROLLED_BACK, WARNING, "{service}: the replica on {node} was rolled back, restored or replaced. It cannot be used before a full resync from its peer, which zcsmgr starts by itself", "") \
 	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} may have been rolled back or restored. zcsmgr does not start the full resync by itself", "[The peer's replica is newer; to keep it, run `zcsmgr recover-split-brain {service} --discard {node}`]") \
-	REASON(WHY_REPLICAS_DISAGREE, ERROR, "{service}: zcsmgr's state files and DRBD's metadata do not prove which replica is newer", "Choose the one to overwrite with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows when each replica was last written") \
+	REASON(WHY_REPLICAS_DISAGREE, ERROR, "{service}: zcsmgr's state files and DRBD's metadata do not prove which replica is newer", "Choose the one to overwrite with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows when each replica was last written, and saves the mail that only NODE has") \
 	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known", "") \
 	REASON(WHY_SUSPENDED_FENCING, WARNING, "{service}: writes resume when the fencing of {node} has finished[; its fence agent has been running for {s} s]", "") \
 	REASON(WHY_SUSPENDED_DELAY, WARNING, "{service}: writes resume when {node} comes back or is fenced; it will be fenced in {s} s", "") \
@@ -314,6 +314,8 @@
 	REASON(REFUSED_DISCARD_LAST, ERROR, "{service}: the replica on {node}, which would be kept, is not usable", "Repair it first") \
 	REASON(REFUSED_DISCARD_CHANGED, ERROR, "{service}: the replicas have changed since they were shown", "Repeat the command to see their current state") \
 	REASON(REFUSED_UNSETTLED, ERROR, "the nodes are still exchanging their states", "Try again in a moment") \
+	REASON(REFUSED_PROBING, ERROR, "{service}: {node} is still probing its resources", "Try again in a moment. If this lasts, run `zcsmgr why {service}`") \
+	REASON(REFUSED_IN_TRANSITION, ERROR, "{service}: still starting or stopping on {node}", "Try again in a moment. If this lasts, run `zcsmgr why {service}`") \
 	REASON(REFUSED_PROTOCOL, ERROR, "zcsmgr on {node} is too old for this command", "Upgrade it first") \
 	REASON(REFUSED_FENCE_SELF, ERROR, "{node} cannot power itself off", "Run this command on another node") \
 	REASON(REFUSED_TEST_ABSENT, ERROR, "{node} is offline", "Start it before the crash test") \

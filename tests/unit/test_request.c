@@ -58,7 +58,7 @@ static void every_verb_of_the_protocol_is_understood(void **state)
 		 "\"00000000000000aa:00000000000000bc\"}",
 		 REQUEST_ACT, CORE_VERB_DISCARD},
 		{"{\"verb\":\"recover-split-brain\",\"service\":\"z\",\"node\":\"n\"}",
-		 REQUEST_MAY_DISCARD, 0},
+		 REQUEST_MAY_DISCARD, CORE_VERB_MAY_DISCARD},
 		{"{\"verb\":\"compare\"}", REQUEST_COMPARE, 0},
 	};
 
@@ -247,7 +247,8 @@ static void a_request_is_described_as_it_would_be_typed(void **state)
 	parse("{\"verb\":\"confirm-down\",\"node\":\"astapor\",\"accept_loss\":true}");
 	request_describe(&request, text, sizeof(text));
 	assert_string_equal(text, "confirm-down astapor --accept-loss");
-	parse("{\"verb\":\"recover-split-brain\",\"service\":\"zimbra\",\"node\":\"astapor\"}");
+	parse("{\"verb\":\"recover-split-brain\",\"service\":\"zimbra\",\"node\":\"astapor\","
+	      "\"seen\":\"0123456789abcdee:fedcba9876543210\"}");
 	request_describe(&request, text, sizeof(text));
 	assert_string_equal(text, "recover-split-brain zimbra --discard astapor");
 }

@@ -75,8 +75,9 @@ enum core_verb {
 	CORE_VERB_FENCE,	/* node, force */
 	CORE_VERB_CRASH_TEST,	/* node: failover proceeds as after a power loss */
 	CORE_VERB_RELOAD,
-	CORE_VERB_DISCARD, /* service, node, seen: that node's replica, after a split brain */
-	CORE_VERB_RESTART, /* service, resource */
+	CORE_VERB_DISCARD,     /* service, node, seen: that node's replica, after a split brain */
+	CORE_VERB_MAY_DISCARD, /* service, node: changes nothing; the reply has `seen` */
+	CORE_VERB_RESTART,     /* service, resource */
 	CORE_VERBS,
 };
 
@@ -235,6 +236,8 @@ struct core_reply {
 	uint64_t request;
 	enum core_result { CORE_DONE, CORE_REFUSED, CORE_UNSUCCESSFUL } result;
 	struct reason reason;
+	bool has_seen;		      /* CORE_VERB_MAY_DISCARD is done */
+	struct core_generations seen; /* what CORE_VERB_DISCARD must name */
 };
 
 /* An answer to DRBD's fence-peer handler: its exit code; see drbd.conf(5). */
@@ -422,11 +425,6 @@ bool core_leaves_off(enum reason_code code, bool before);
 /* Whether a peer has yet to answer after a clock jump. The next daemon must then get that jump too.
  */
 bool core_doubts_jump(const struct core *core);
-
-/* Whether the node's replica may be discarded now. If so, *seen has the generations that the
-   operator's command must name. If not, *why has the reason. */
-bool core_may_discard(const struct core *core, int service, uint32_t nodeid,
-		      struct core_generations *seen, struct reason *why);
 
 /* Applies a new node list or new timers after a reload of Corosync's configuration. */
 void core_settings(struct core *core, const struct core_settings *settings);

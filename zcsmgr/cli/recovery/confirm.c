@@ -86,10 +86,12 @@ enum cli_exit confirm_verb(const struct cli_options *options, char **arguments)
 	if (options->accept_loss) {
 		/* If that node boots alone, nothing stops it from using its own replica. */
 		output_say(stderr, OUTPUT_BOLD, 0,
-			   "Writes that exist only on %s will be lost for good. Boot that node "
+			   "The services will lack the writes that exist only on %s. Those are "
+			   "lost unless its disk returns; then `zcsmgr recover-split-brain` saves "
+			   "its mail. Boot that node "
 			   "only while this node is up and connected to it, or remove its state "
 			   "file before zcsmgr starts there. Otherwise it may start services on "
-			   "its old replica, and the two replicas cannot be merged.",
+			   "its old replica.",
 			   name);
 		fputc('\n', stderr);
 	}

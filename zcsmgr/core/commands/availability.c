@@ -13,6 +13,7 @@
 #include "election.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "passing.h"
 #include "unsafe.h"
 #include "update.h"
 #include "view.h"
@@ -78,10 +79,11 @@ bool availability_soon(struct core *core, const struct command *waiting, struct 
 		enum reason_code obstacle = election_obstacle(core, service, i);
 
 		if ((node == CORE_NONE || node == i) &&
-		    (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN))
+		    (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
+		     obstacle == REASON_WHY_NEEDS_UNKNOWN))
 			soon = true;
 	}
-	return soon && !update_is_due(core, waiting->asked_ms + UNSURE_MS);
+	return soon && passing_may_wait(core, waiting);
 }
 
 /* ---- services that leave their node --------------------------------------------------------- */

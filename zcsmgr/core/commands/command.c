@@ -8,6 +8,7 @@
 
 #include "command_wait.h"
 #include "intent.h"
+#include "passing.h"
 #include "update.h"
 #include "verbs.h"
 #include "view.h"
@@ -29,6 +30,7 @@ static const struct verb verbs[] = {
 	[CORE_VERB_CRASH_TEST]   = {fence_refusal,        fence_begin,        INTENT_NONE, 0,        fence_advance},
 	[CORE_VERB_RELOAD]       = {reload_refusal,       reload_begin,       INTENT_NONE, 0,        reload_advance},
 	[CORE_VERB_DISCARD]      = {discard_refusal,      discard_begin,      INTENT_NONE, 0,        discard_advance},
+	[CORE_VERB_MAY_DISCARD]  = {discard_refusal,      may_discard_begin,  INTENT_NONE, 0,        NULL},
 	[CORE_VERB_RESTART]      = {restart_refusal,      restart_begin,      INTENT_NONE, 0,        restart_advance},
 };
 /* clang-format on */
@@ -50,22 +52,29 @@ static void refuse(struct core *core, const struct command *about, enum reason_c
 		      update_reason(core, code, about->service, CORE_NONE, node, 0));
 }
 
-/* Answers the command if its verb refuses it now. */
-static bool is_refused(struct core *core, const struct command *waiting)
+/* Whether its verb admits the command now. If not, it waits for a passing state, or was refused. */
+static bool is_admitted(struct core *core, struct command *waiting)
 {
 	const struct verb *verb = &verbs[waiting->command.verb];
 	struct command about = *waiting; /* what a refusal is about */
 	enum reason_code refusal = verb->refusal ? verb->refusal(core, &about) : REASON_NONE;
 
-	if (refusal != REASON_NONE)
-		refuse(core, &about, refusal, model_node(core, about.command.nodeid));
-	return refusal != REASON_NONE;
+	if (refusal == REASON_NONE)
+		return true;
+	if (passing_is_refusal(refusal) && !core->cluster.connected)
+		refusal = REASON_REFUSED_DISCONNECTED;
+	if (passing_is_refusal(refusal) && passing_may_wait(core, waiting)) {
+		waiting->idle_ms = 0;
+		waiting->deadline_ms = UINT64_MAX; /* passing_may_wait() has its own */
+		return false;
+	}
+	waiting->used = false;
+	refuse(core, &about, refusal, model_node(core, about.command.nodeid));
+	return false;
 }
 
-static bool has_begun(struct core *core, struct command *waiting)
+static bool begin(struct core *core, struct command *waiting)
 {
-	if (waiting->asked_ms == 0)
-		return true;
 	if (!core->cluster.connected) { /* since the command arrived */
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return false;
@@ -76,7 +85,7 @@ static bool has_begun(struct core *core, struct command *waiting)
 		return false;
 	/* The services have already advanced in this step, unless the command has just arrived. */
 	core->update->again = core->update->again || waiting->passed != 0;
-	waiting->asked_ms = 0;
+	waiting->has_begun = true;
 	if (waiting->sets != INTENT_NONE)
 		command_publish(core, waiting);
 	return true;
@@ -93,9 +102,10 @@ void command_accept(struct core *core, const struct core_command *command)
 		.sets = verb->intent,
 		.wanted = wanted_value(command),
 		.service = service,
-		.asked_ms = core->now_ms,
+		.arrived_ms = core->now_ms,
 		.unsure = !view_settled(core),
 	};
+	bool is_admitted_now;
 
 	assert(command->verb < CORE_VERBS);
 	assert(command->service == CORE_NONE || model_is_service(core, command->service));
@@ -107,13 +117,15 @@ void command_accept(struct core *core, const struct core_command *command)
 		refuse(core, &waiting, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return;
 	}
-	if (is_refused(core, &waiting))
+	is_admitted_now = is_admitted(core, &waiting);
+	if (!waiting.used)
 		return;
 	for (unsigned i = 0; i < COMMANDS; i++)
 		if (!core->commands.slots[i].used) {
 			core->commands.slots[i] = waiting;
 			command_overrule_earlier(core, &core->commands.slots[i]);
-			has_begun(core, &core->commands.slots[i]);
+			if (is_admitted_now)
+				begin(core, &core->commands.slots[i]);
 			return;
 		}
 	refuse(core, &waiting, REASON_REFUSED_BUSY, CORE_NONE);
@@ -130,9 +142,7 @@ void command_advance(struct core *core)
 			core->update->again = true;
 			return;
 		}
-		if (waiting->asked_ms != 0 && is_refused(core, waiting))
-			waiting->used = false;
-		else if (has_begun(core, waiting))
+		if (waiting->has_begun || (is_admitted(core, waiting) && begin(core, waiting)))
 			verbs[waiting->command.verb].advance(core, waiting);
 		if (waiting->used)
 			update_wake(core, waiting->deadline_ms);

@@ -11,6 +11,7 @@
 #include "handover.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "passing.h"
 #include "power.h"
 #include "send.h"
 #include "update.h"
@@ -246,7 +247,7 @@ static struct service *connected_disk(struct core *core, int node)
 
 enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 {
-	int node = model_node(core, about->command.nodeid);
+	int node = model_node(core, about->command.nodeid), probing;
 
 	if (node == CORE_NONE)
 		return REASON_REFUSED_NODE_UNKNOWN;
@@ -265,7 +266,12 @@ enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 	if (confirm_down_would_lose(core, node) == CORE_NONE)
 		return REASON_NONE;
 	about->service = &core->services[confirm_down_would_lose(core, node)];
-	return REASON_REFUSED_LOSS;
+	/* A new daemon does not know yet that its replica is up to date. */
+	probing = passing_probing_node(core, about->service);
+	if (probing == CORE_NONE)
+		return view_settled(core) ? REASON_REFUSED_LOSS : REASON_REFUSED_UNSETTLED;
+	about->command.nodeid = core->nodes[probing].nodeid;
+	return REASON_REFUSED_PROBING;
 }
 
 bool confirm_down_begin(struct core *core, struct command *waiting)

@@ -3,6 +3,7 @@
 #include "verbs.h"
 
 #include "command_wait.h"
+#include "passing.h"
 #include "reload.h"
 #include "send.h"
 #include "update.h"
@@ -19,6 +20,7 @@ enum reason_code reload_refusal(struct core *core, struct command *about)
 
 bool reload_begin(struct core *core, struct command *waiting)
 {
+	waiting->has_waited = false;
 	/* Other nodes number their requests, too, and may still report the answer to an older
 	   one. */
 	waiting->intent = core->cluster.incarnation + model_next_id(core);
@@ -126,18 +128,29 @@ static void finish_reload(struct core *core, struct command *waiting)
 	command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
 }
 
-/* *node reports a service that blocks the reload. If the new file drops a node of that service, the
-   refusal names the dropped node. */
-static enum reason_code running_refusal(struct core *core, struct command *waiting, int *node)
+/* The node reports a service that blocks the reload. If the new file drops a node of that service,
+   the refusal names the dropped node. After a passing state, the nodes are asked again. */
+static void refuse_running(struct core *core, struct command *waiting, int node)
 {
-	int dropped;
+	struct service *service = &core->services[core->nodes[node].daemon.state.stage_service];
+	int dropped = core->reload.staged ? reload_dropped_node(core, service, core->reload.staged)
+					  : CORE_NONE;
+	enum reason_code why =
+		dropped == CORE_NONE ? REASON_REFUSED_RELOAD_RUNNING : REASON_REFUSED_RELOAD_NODE;
+	enum reason_code passing;
 
-	waiting->service = &core->services[core->nodes[*node].daemon.state.stage_service];
-	dropped = core->reload.staged
-			  ? reload_dropped_node(core, waiting->service, core->reload.staged)
-			  : CORE_NONE;
-	*node = dropped == CORE_NONE ? *node : dropped;
-	return dropped == CORE_NONE ? REASON_REFUSED_RELOAD_RUNNING : REASON_REFUSED_RELOAD_NODE;
+	node = dropped == CORE_NONE ? node : dropped;
+	passing = passing_state(core, service, node);
+	waiting->has_waited = waiting->has_waited || passing != REASON_NONE;
+	if (!waiting->has_waited || !passing_may_wait(core, waiting)) {
+		waiting->service = service;
+		command_finish(core, waiting, CORE_REFUSED, passing != REASON_NONE ? passing : why,
+			       node);
+	} else if (passing != REASON_NONE) {
+		waiting->deadline_ms = core->now_ms + RELOAD_MS;
+	} else {
+		reload_begin(core, waiting);
+	}
 }
 
 /* All nodes must have read the same file. Then one message activates it. */
@@ -156,8 +169,9 @@ void reload_advance(struct core *core, struct command *waiting)
 		return;
 	if (node != CORE_NONE) {
 		if (why == REASON_REFUSED_RELOAD_RUNNING)
-			why = running_refusal(core, waiting, &node);
-		command_finish(core, waiting, CORE_REFUSED, why, node);
+			refuse_running(core, waiting, node);
+		else
+			command_finish(core, waiting, CORE_REFUSED, why, node);
 		return;
 	}
 	if (waiting->id == 0) {

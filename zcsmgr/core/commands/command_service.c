@@ -15,6 +15,7 @@
 #include "intent.h"
 #include "maintenance.h"
 #include "message.h"
+#include "passing.h"
 #include "send.h"
 #include "split_brain.h"
 #include "update.h"
@@ -185,6 +186,7 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 {
 	const struct service *service = about->service;
 	int holder = service->claim.node, resource = about->command.resource;
+	int probing = holder != CORE_NONE ? holder : passing_probing_node(core, service);
 
 	if (view_too_old(core, RESTART_PROTOCOL) != CORE_NONE)
 		return refuse_for(core, about, REASON_REFUSED_PROTOCOL,
@@ -197,6 +199,9 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 		return REASON_REFUSED_MAINTENANCE;
 	if (!view_settled(core))
 		return REASON_REFUSED_UNSETTLED;
+	if (probing != CORE_NONE && service->reported.by[probing].phase == PHASE_UNKNOWN &&
+	    passing_state(core, service, probing) == REASON_REFUSED_PROBING)
+		return refuse_for(core, about, REASON_REFUSED_PROBING, probing);
 	/* A stop would hang on a frozen disk. Without quorum, a stack that has no DRBD disk to keep
 	   could not be started again. */
 	if (holder == CORE_NONE || !view_counts(core, holder) ||
@@ -409,18 +414,59 @@ void cleanup_advance(struct core *core, struct command *waiting)
 
 /* ---- recover-split-brain -------------------------------------------------------------------- */
 
+/* The refusal for a node that is not an idle Secondary. */
+static enum reason_code refusal_of_busy_node(struct core *core, const struct command *about,
+					     int node)
+{
+	enum core_phase phase = about->service->reported.by[node].phase;
+	enum reason_code passing = passing_state(core, about->service, node);
+
+	if (phase == PHASE_STARTING || phase == PHASE_ACTIVE)
+		return REASON_REFUSED_DISCARD_HOLDER;
+	if (passing != REASON_NONE)
+		return passing;
+	/* DRBD's report of the demotion may follow the end of the stop. */
+	return passing_may_wait(core, about) ? REASON_REFUSED_IN_TRANSITION
+					     : REASON_REFUSED_DISCARD_HOLDER;
+}
+
 enum reason_code discard_refusal(struct core *core, struct command *about)
 {
+	const struct service *service = about->service;
 	int node = model_node(core, about->command.nodeid), other;
+	int probing = passing_probing_node(core, service);
 	enum reason_code obstacle;
 
 	if (node == CORE_NONE)
 		return REASON_REFUSED_NODE_UNKNOWN;
-	obstacle = split_brain_obstacle(core, about->service, node, &about->command.seen, &other);
+	obstacle = split_brain_obstacle(
+		core, service, node,
+		about->command.verb == CORE_VERB_DISCARD ? &about->command.seen : NULL, &other);
 	about->command.nodeid = core->nodes[other].nodeid;
-	if (obstacle == REASON_NONE && split_brain_is_under_way(core, about->service))
+	if (obstacle == REASON_REFUSED_DISCARD_HOLDER)
+		return refusal_of_busy_node(core, about, node);
+	/* A new daemon may not have brought its disk up, or compared it, yet. */
+	if ((obstacle == REASON_REFUSED_UNSETTLED || obstacle == REASON_REFUSED_NOT_SPLIT ||
+	     obstacle == REASON_REFUSED_DISCARD_LAST) &&
+	    probing != CORE_NONE)
+		return refuse_for(core, about, REASON_REFUSED_PROBING, probing);
+	if (obstacle == REASON_NONE && split_brain_is_under_way(core, service))
 		return REASON_REFUSED_BUSY;
 	return obstacle;
+}
+
+bool may_discard_begin(struct core *core, struct command *waiting)
+{
+	const struct service *service = waiting->service;
+	int node = model_node(core, waiting->command.nodeid);
+	const struct core_generations seen = {
+		.lost = service->reported.by[node].storage.current,
+		.kept = service->reported.by[disk_other_node(core, service, node)].storage.current,
+	};
+
+	waiting->used = false;
+	update_answer_seen(core, waiting->command.request, &seen);
+	return false;
 }
 
 bool discard_begin(struct core *core, struct command *waiting)

@@ -136,7 +136,7 @@ void command_overrule_earlier(struct core *core, const struct command *later)
 			if (!intent || intent != intent_of(core, later, service))
 				continue;
 			earlier->unsure = false;
-			if (earlier->used && earlier->asked_ms != 0)
+			if (earlier->used && !earlier->has_begun)
 				command_finish(core, earlier, CORE_UNSUCCESSFUL,
 					       REASON_FAILED_OVERRULED, CORE_NONE);
 		}

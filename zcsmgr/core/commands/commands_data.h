@@ -22,22 +22,24 @@ struct command {
 	struct service *service; /* that the command, and then its answer, is about; NULL: none */
 	uint64_t deadline_ms;
 	uint64_t counted_ms; /* up to when the time has counted towards the deadline; 0: never */
-	uint64_t asked_ms;   /* when it arrived, while it may be refused; 0: it has begun */
-	uint64_t idle_ms;    /* since when it makes no progress; 0: it makes progress */
-	bool already;	     /* the requested state was already reached */
-	bool unsure;	     /* given before the peers had reported their stored intents */
-	uint32_t sequence;   /* our first state that contains the request */
-	uint64_t stored;     /* the write of the state file that contains the request */
-	uint64_t id;	     /* of the message that must be delivered */
-	bool delivered;	     /* that message was delivered */
-	uint64_t intent;     /* reload: id of the request to read the file */
-	uint64_t digest;     /* reload: of the configuration to be put in force */
-	uint32_t held;	     /* bits of services. standby: the node held them; reload: awaited */
-	uint32_t before;     /* move: the previous target */
-	bool withdrawn;	     /* standby: it has failed, and waits for `service` to return */
-	uint32_t passed;     /* bits of the services that have passed their preflight check */
-	uint32_t asked;	     /* bits of the services whose check was requested */
-	uint64_t resend_ms;  /* when that request is repeated, unless all nodes have it */
+	uint64_t arrived_ms;
+	bool has_begun;	    /* until then, its verb may still refuse it */
+	uint64_t idle_ms;   /* since when it makes no progress; 0: it makes progress */
+	bool already;	    /* the requested state was already reached */
+	bool unsure;	    /* given before the peers had reported their stored intents */
+	uint32_t sequence;  /* our first state that contains the request */
+	uint64_t stored;    /* the write of the state file that contains the request */
+	uint64_t id;	    /* of the message that must be delivered */
+	bool delivered;	    /* that message was delivered */
+	uint64_t intent;    /* reload: id of the request to read the file */
+	uint64_t digest;    /* reload: of the configuration to be put in force */
+	uint32_t held;	    /* bits of services. standby: the node held them; reload: awaited */
+	uint32_t before;    /* move: the previous target */
+	bool withdrawn;	    /* standby: it has failed, and waits for `service` to return */
+	uint32_t passed;    /* bits of the services that have passed their preflight check */
+	uint32_t asked;	    /* bits of the services whose check was requested */
+	bool has_waited;    /* reload: for a passing state, since the nodes have read the file */
+	uint64_t resend_ms; /* when that request is repeated, unless all nodes have it */
 };
 
 /* ---- once for the daemon (struct core) ------------------------------------------------------- */

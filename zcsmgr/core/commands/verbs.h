@@ -5,8 +5,9 @@
 
 #include "model.h"
 
-/* Why the command is refused at once; REASON_NONE: it is not. If the reason is about another
-   service or node than the command names, that one is written into *about. */
+/* Why the command is refused; REASON_NONE: it is not. It first waits if the reason is one of
+   passing.h. If the reason is about another service or node than the command names, that one is
+   written into *about. */
 typedef enum reason_code refusal_fn(struct core *core, struct command *about);
 /* Begins the command. False: it waits until a node can run the service, or was refused because none
    can. */
@@ -19,13 +20,13 @@ struct verb {
 	begin_fn *begin;
 	enum verb_intent intent; /* what all nodes store */
 	uint32_t value;		 /* its value, unless the command carries one */
-	advance_fn *advance;
+	advance_fn *advance;	 /* NULL: begin() answers */
 };
 
 /* command_service.c */
 refusal_fn start_refusal, restart_refusal, discard_refusal;
 begin_fn start_begin, stop_begin, move_begin, maintenance_begin, cleanup_begin, discard_begin;
-begin_fn restart_begin;
+begin_fn restart_begin, may_discard_begin;
 advance_fn start_advance, stop_advance, move_advance, maintenance_advance, cleanup_advance;
 advance_fn restart_advance, discard_advance;
 

@@ -64,6 +64,13 @@ void update_answer(struct core *core, uint64_t request, enum core_result result,
 		(struct core_reply){.request = request, .result = result, .reason = reason};
 }
 
+void update_answer_seen(struct core *core, uint64_t request, const struct core_generations *seen)
+{
+	if (core->update->reply_count < CORE_REPLIES)
+		core->update->replies[core->update->reply_count++] = (struct core_reply){
+			.request = request, .result = CORE_DONE, .has_seen = true, .seen = *seen};
+}
+
 struct core_operation *update_operation(struct core *core, const struct service *service,
 					enum operation operation, int resource, uint32_t timeout_ms)
 {

@@ -20,6 +20,7 @@ struct reason update_reason(const struct core *core, enum reason_code code,
 			    const struct service *service, int resource, int node, uint64_t number);
 void update_answer(struct core *core, uint64_t request, enum core_result result,
 		   struct reason reason);
+void update_answer_seen(struct core *core, uint64_t request, const struct core_generations *seen);
 /* Requests an operation with a new id. The caller may set further fields of the result. NULL: this
    update is full, and another step follows at once. */
 struct core_operation *update_operation(struct core *core, const struct service *service,

@@ -148,26 +148,6 @@ enum reason_code split_brain_obstacle(const struct core *core, const struct serv
 	return REASON_NONE;
 }
 
-bool core_may_discard(const struct core *core, int index, uint32_t nodeid,
-		      struct core_generations *seen, struct reason *why)
-{
-	const struct service *service = &core->services[index];
-	int node = model_node(core, nodeid), other, about = CORE_NONE;
-	enum reason_code obstacle = REASON_REFUSED_NODE_UNKNOWN;
-
-	if (node != CORE_NONE)
-		obstacle = split_brain_obstacle(core, service, node, NULL, &about);
-	if (obstacle == REASON_NONE && split_brain_is_under_way(core, service))
-		obstacle = REASON_REFUSED_BUSY;
-	*why = update_reason(core, obstacle, service, CORE_NONE, about, 0);
-	if (obstacle != REASON_NONE)
-		return false;
-	other = disk_other_node(core, service, node);
-	seen->lost = service->reported.by[node].storage.current;
-	seen->kept = service->reported.by[other].storage.current;
-	return true;
-}
-
 /* ---- a request ------------------------------------------------------------------------------- */
 
 static void end(struct core *core, struct service *service, enum discard how)

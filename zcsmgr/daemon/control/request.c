@@ -197,8 +197,10 @@ static int read_request(json_t *json, struct request *request, struct request_er
 		return -1;
 	if (strstr(verb->may, "until") && request->node[0] && !request->until[0])
 		return request_refuse(error, malformed, "start takes \"node\" only with \"until\"");
-	if (strstr(verb->may, "seen") && !json_is_string(json_object_get(json, "seen")))
+	if (strstr(verb->may, "seen") && !json_is_string(json_object_get(json, "seen"))) {
 		request->kind = REQUEST_MAY_DISCARD;
+		request->core_verb = CORE_VERB_MAY_DISCARD;
+	}
 	return 0;
 }
 

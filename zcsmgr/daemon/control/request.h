@@ -25,7 +25,7 @@ enum request_kind {
 struct request {
 	enum request_kind kind;
 	const char *verb;
-	enum core_verb core_verb;	/* REQUEST_ACT */
+	enum core_verb core_verb;	/* REQUEST_ACT, REQUEST_MAY_DISCARD */
 	char service[CONFIG_NAME_SIZE]; /* empty: the request has none */
 	char node[CONFIG_NAME_SIZE];
 	char resource[CONFIG_NAME_SIZE]; /* REQUEST_FENCE_PEER: the name of the DRBD resource */

@@ -294,6 +294,13 @@ void commands_reply(struct commands *commands, const struct core_reply *reply)
 {
 	char sentence[SENTENCE_SIZE];
 
+	if (reply->has_seen) {
+		snprintf(sentence, sizeof(sentence), "%016" PRIx64 ":%016" PRIx64, reply->seen.lost,
+			 reply->seen.kept);
+		console_answer(commands->context->console, reply->request, "losses",
+			       json_pack("{s:s}", "seen", sentence));
+		return;
+	}
 	if (describe_obstacle(commands, reply->reason, sentence, sizeof(sentence)) ||
 	    describe_way_back(commands, &reply->reason, sentence, sizeof(sentence))) {
 		answer(commands, reply->request, reply->result, reply->reason.code, sentence);
@@ -346,21 +353,6 @@ static void run_command(struct commands *commands, const struct core_command *co
 		context_step(commands->context, &event, NULL);
 }
 
-static void ask_discard(struct commands *commands, const struct core_command *command)
-{
-	struct core_reply reply = {.request = command->request, .result = CORE_REFUSED};
-	struct core_generations seen;
-
-	if (core_may_discard(commands->context->core, command->service, command->nodeid, &seen,
-			     &reply.reason))
-		console_answer(commands->context->console, command->request, "losses",
-			       json_pack("{s:o}", "seen",
-					 json_sprintf("%016" PRIx64 ":%016" PRIx64, seen.lost,
-						      seen.kept)));
-	else
-		records_reply(commands->context, &reply);
-}
-
 /* DRBD has started its fence-peer handler, which asks for the state of a lost peer. */
 static void ask_fence_peer(const struct context *context, const struct core_command *command,
 			   int peer)
@@ -381,7 +373,8 @@ static void act(void *data, const struct request *request, const struct core_com
 	char what[256];
 
 	if (request->kind == REQUEST_MAY_DISCARD) {
-		ask_discard(commands, command);
+		context_step(commands->context,
+			     &(struct core_event){.type = CORE_COMMAND, .command = *command}, NULL);
 	} else if (request->kind == REQUEST_COMPARE && request->run[0]) {
 		comparison_publish(commands->comparison, command->request, request->run);
 	} else if (request->kind == REQUEST_COMPARE) {
