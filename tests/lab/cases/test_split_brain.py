@@ -2,12 +2,12 @@
 """Both sides were written to while they did not see each other; the operator says which gives way."""
 
 import json
+import re
 
 import pytest
 
 from support.drivers.netfs_util import command
 from support.lab.alarms import Watch
-from support.lab.cluster import BUILD
 from support.lab.split_brain import LOST, part, storages
 from support.lab.stage import audited, counted, reset
 from support.lab.telling import telling
@@ -15,6 +15,8 @@ from support.lab.watched import NAMES
 from support.waiting import until
 
 LAB = {"mode": "manual"}
+ORDERS = [f"order {number + 1}" for number in range(LOST)]
+TREES = "/opt/zimbra/.zcsmgr-saved"
 
 
 @pytest.fixture
@@ -39,7 +41,7 @@ def recover(lab, node, *arguments, check=True):
     return lab.zcsmgr(node, "recover-split-brain", *arguments, check=check)
 
 
-def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_path):
+def test_what_would_be_lost_is_shown_and_saved_and_only_then_discarded(parted, told, tmp_path):
     lab, mail = parted
     suite = lab.pids(1, "master")
     assert len(told.in_the_end("DISK_SPLIT_BRAIN")) == 1
@@ -55,19 +57,17 @@ def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_p
     loops = command(*list_loops)
     shown = recover(lab, 1, "--discard", NAMES[1], check=False)
     assert shown.returncode == 1 and "--yes" in shown.stderr
-    subjects = [line.strip() for line in shown.stdout.splitlines() if line.startswith("    ")][::2]
-    # The newest come first; then what both had received in the seconds before the link was lost.
-    assert sorted(subjects[:LOST]) == sorted(f"order {number + 1}" for number in range(LOST))
-    assert all(subject.startswith("witness ") for subject in subjects[LOST:])
-    assert "/opt/zimbra/store/0/7/msg/0/1-1.msg" in shown.stdout
-    listed = lab.exec(2, "cat", "/var/lib/zcsmgr/lost-zimbra.txt").stdout
-    assert listed.count("\tcustomer@got.com\t") == LOST
+    assert sorted(re.findall(r"^    (order \d+)$", shown.stdout, re.M)) == sorted(ORDERS)
+    assert "/opt/zimbra/store/0/7/msg/0/1-1.msg" in shown.stdout and f"\n{LOST} mails in" in shown.stdout
+    assert not lab.exec(1, "ls", TREES, check=False).stdout
     lab.until("the examination's loop device is gone", lambda: command(*list_loops) == loops)
     assert any(side["split_brain"] for side in storages(lab, 1))
 
     answer = json.loads(recover(lab, 2, "--discard", NAMES[1], "--yes", "--json").stdout)
-    assert answer["result"] == "done" and answer["losses"]["mails"] == len(subjects)
-    assert answer["losses"]["list"][0]["subject"].startswith("order ")
+    assert answer["result"] == "done" and answer["losses"]["mails"] == LOST
+    assert sorted(one["subject"] for one in answer["losses"]["list"]) == sorted(ORDERS)
+    assert lab.exec(1, "cat", answer["losses"]["file"]).stdout.count("\tcustomer@got.com\t") == LOST
+    assert lab.exec(1, "stat", "--format=%U %a", TREES).stdout == "root 700\n"
     until("both copies are one again", lambda: all(
         side["link"] == "Connected" and side["disk"] == "UpToDate" for side in storages(lab, 1)))
     watch.sees_nothing()
@@ -77,18 +77,31 @@ def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_p
     assert lab.pids(1, "master") == suite
     lab.zcsmgr(1, "move", "zimbra", NAMES[1])
     mail.flows()
+    saved = lab.exec(2, "grep", "-rh", "^Subject: order", f"{answer['saved']}/files").stdout
+    assert sorted(re.findall(r"order \d+", saved)) == sorted(ORDERS)
+
+    def mentions():
+        return [answer["saved"] in json.dumps(lab.status(node)) for node in lab.nodes]
+
+    lab.until("both nodes mention the tree", lambda: all(mentions()), 60, 0.3)
+    lab.exec(2, "rm", "-r", answer["saved"])
+    lab.until("no node mentions the tree", lambda: not any(mentions()), 60, 0.3)
 
 
-def test_a_node_without_python_names_the_fix_and_still_recovers(parted):
+def test_a_dirty_replica_without_device_mapper_is_discarded_only_without_saving(parted):
     lab, mail = parted
-    # The lab needs Python itself, so only the helper gets the exit code of a missing program.
-    helper = f"{BUILD}/bin/lost_mail/main.py"
-    lab.exec(2, "sh", "-ec", f"echo 'exit(127)' >/run/lab/missing; mount --bind /run/lab/missing {helper}")
+    command("debugfs", "-w", "-R", "feature needs_recovery", lab.node_path(2, "disk", "optzimbra.img"))
+    lab.exec(2, "mount", "--bind", "/usr/bin/false", "/usr/sbin/dmsetup")
     try:
-        shown = " ".join(recover(lab, 1, "--discard", NAMES[1], "--yes").stdout.split())
+        refused = recover(lab, 1, "--discard", NAMES[1], "--yes", "--json", check=False)
+        answer = json.loads(refused.stdout)
+        assert (refused.returncode, answer["code"]) == (1, "CANNOT_SAVE")
+        assert "dm_snapshot" in answer["text"] and "add --without-saving" in answer["text"]
+        assert "mails" not in answer["losses"], "a number that the command does not know"
+        assert any(side["split_brain"] for side in storages(lab, 1))
+        recover(lab, 1, "--discard", NAMES[1], "--yes", "--without-saving")
     finally:
-        lab.exec(2, "umount", helper)
-    assert f"Cannot list the changes: {NAMES[1]} has no python3; install the package python3" in shown
+        lab.exec(2, "umount", "/usr/sbin/dmsetup")
     until("the replicas are in sync", lambda: all(
         side["link"] == "Connected" and side["disk"] == "UpToDate" for side in storages(lab, 1)))
     mail.flows()

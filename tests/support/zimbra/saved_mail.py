@@ -190,12 +190,6 @@ class Recovery:
 
     def _remove_trees(self, node):
         """By the command that recover-mail names."""
-        lab = self.lab
-
-        def is_mentioned(one):
-            return any("zcsmgr-saved" in line["text"] for line in lab.status(one)["attention"])
-
         assert self.trees(node) and not self.trees(3 - node)
-        lab.until("the status mentions the tree", lambda: all(map(is_mentioned, lab.nodes)), 120, 0.5)
-        lab.shell(node, self.ask(node, "recover-mail", "--yes")["text"].split("`")[-2])
-        lab.until("the status mentions no tree", lambda: not any(map(is_mentioned, lab.nodes)), 120, 0.5)
+        self.lab.shell(node, self.ask(node, "recover-mail", "--yes")["text"].split("`")[-2])
+        assert not self.lab.shell(node, f"ls -A {TREES}", check=False)
