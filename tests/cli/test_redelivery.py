@@ -85,9 +85,9 @@ def test_mail_returns_to_its_folder_with_its_owner_and_date(site):
     site.write(site.saved, "ann/.Orders/cur/5.M1:2,S", mail(1))
     os.utime(site.saved / "ann/.Orders/cur/5.M1:2,S", (5, 5))
     assert site.recover().delivered == 1
-    found = (site.live / "ann/.Orders/cur/5.M1:2,S").stat()
+    found = (site.live / "ann/.Orders/new/5.M1:2,S").stat()
     assert (found.st_uid, found.st_mode & 0o777, found.st_mtime) == (ANN, 0o600, 5)
-    assert (site.live / "ann/.Orders/new").stat().st_uid == ANN
+    assert (site.live / "ann/.Orders/cur").stat().st_uid == ANN
 
 
 def test_what_the_mailbox_has_is_skipped(site):

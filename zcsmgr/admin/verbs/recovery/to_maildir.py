@@ -60,6 +60,7 @@ def _make_folder(folder: str, mode: int) -> None:
 
 
 def _put(saved: Saved) -> None:
+    """Into new, with the flags in its name. Dovecot misses a file in cur if a delivery follows at once."""
     folder, name = os.path.dirname(os.path.dirname(saved.path)), os.path.basename(saved.path)
     directory = os.stat(os.path.dirname(saved.source))
     with mail_file.open_regular(saved.source) as source, acting_as(directory.st_uid, directory.st_gid):
@@ -74,9 +75,9 @@ def _put(saved: Saved) -> None:
             file.flush()
             os.utime(file.fileno(), ns=(original.st_atime_ns, original.st_mtime_ns))
             os.fsync(file.fileno())
-        os.link(temporary, saved.path)
+        os.link(temporary, f"{folder}/new/{name}")
         os.unlink(temporary)
-        agent.sync_directory(os.path.dirname(saved.path))
+        agent.sync_directory(f"{folder}/new")
 
 
 class Maildirs(Store):
