@@ -98,7 +98,7 @@ def recover(lab, newest):
             return lab.is_ready()
         if code == "WHY_REPLICAS_DISAGREE" or command.endswith("NODE"):
             command = f"{command.rpartition(' ')[0]} {NAMES[2 - newest]}"
-        if follow(lab, newest, command):
+        if follow(lab, newest, f"{command} --without-saving"):  # test_recovered_mail.py saves
             followed.append(code)
         return False
     lab.until("the service is ready for a failover", is_recovered, RECOVERY_S, 0.2)
