@@ -13,7 +13,7 @@ from support.cli.queue_files import queue_file
 
 from base.console import Console
 from base.outcome import Refusal
-from verbs.recovery import mail_file, tree
+from verbs.recovery import mail_file, recover_mail, tree
 from verbs.recovery.redelivery import Redelivery, Source, Tally
 from verbs.recovery.to_maildir import Maildirs
 from verbs.recovery.to_queue import Queue
@@ -185,6 +185,18 @@ def test_an_archive_gives_back_only_the_named_users_missing_mail(site):
     assert site.mails() == [mail(1), mail(2)] and not (site.live / "bob").exists()
     with pytest.raises(Refusal, match="must be the path of a Maildir"):
         store.list_missing(str(site.root), "ann@got.com")
+
+
+def test_an_assignment_is_refused_if_two_trees_have_mail_of_that_mailbox():
+    def saved_tree(name, recovered=()):
+        return mock.Mock(shown=name, contents=lambda: {"mails": {blob: False}},
+                         recovered=lambda: {*recovered})
+
+    blob = "/opt/zimbra/store/0/7/msg/0/257-3.msg"
+    request = recover_mail.Request(assignments=[(7, "a@got.com")])
+    recover_mail._check_assignments([saved_tree("first", [blob]), saved_tree("second")], request)
+    with pytest.raises(Refusal, match="first and second each have mail of a mailbox 7"):
+        recover_mail._check_assignments([saved_tree("first"), saved_tree("second")], request)
 
 
 @pytest.mark.parametrize("planted", ["link", "own directory", "open directory"])

@@ -10,7 +10,7 @@ import argparse
 import os
 import time
 from itertools import groupby
-from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Tuple
+from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
 from base import outcome, plan, ssh
 from base.console import Console
@@ -19,7 +19,7 @@ from base.outcome import Failure, Refusal, UsageError
 from base.units import matching
 from node import cluster
 from node.cluster import Json
-from verbs.recovery import gathering, to_queue, tree, worker
+from verbs.recovery import gathering, places, to_queue, tree, worker
 from verbs.recovery.delivery import Store
 from verbs.recovery.losses import SHOWN, count, show_mail
 from verbs.recovery.nodes import Nodes
@@ -37,6 +37,10 @@ class Request(NamedTuple):
     assignments: Sequence[Tuple[int, str]] = ()
     archive: Optional[str] = None
     mailbox: str = ""
+
+    def choose(self, mails: Dict[str, bool]) -> List[str]:
+        """mails: as in tree.json."""
+        return [path for path, is_removed in mails.items() if self.with_deleted or not is_removed]
 
     def arguments(self) -> List[str]:
         flags = {"--yes": self.yes, "--dry-run": self.dry_run, "--with-deleted": self.with_deleted}
@@ -114,8 +118,7 @@ class MailRecovery:
 
     def from_tree(self, saved: Tree) -> None:
         contents = saved.contents()
-        paths = [path for path, is_removed in contents["mails"].items()
-                 if self._request.with_deleted or not is_removed]
+        paths = self._request.choose(contents["mails"])
         self._tally.deleted += len(contents["mails"]) - len(paths)
         if not paths:
             return
@@ -151,6 +154,20 @@ class MailRecovery:
         return f"{', '.join(parts)}."
 
 
+def _undelivered(saved: Tree, request: Request) -> Set[str]:
+    return set(request.choose(saved.contents()["mails"])) - saved.recovered()
+
+
+def _check_assignments(trees: List[Tree], request: Request) -> None:
+    """In the trees of two split brains, one id may mean two accounts."""
+    for number, _ in request.assignments:
+        having = [saved.shown for saved in trees if saved.is_complete and any(
+            blob and blob.mailbox == number for blob in map(places.blob, _undelivered(saved, request)))]
+        if len(having) > 1:
+            raise Refusal(f"{' and '.join(having)} each have mail of a mailbox {number}, which may have had "
+                          "different owners. Move all but one of these trees away, and repeat the command")
+
+
 def _recover_here(console: Console, nodes: Nodes, service: Json, request: Request) -> str:
     if not request.dry_run:
         worker.take_over(service["name"])
@@ -162,6 +179,7 @@ def _recover_here(console: Console, nodes: Nodes, service: Json, request: Reques
     if not trees and not unreached:
         return (f"{service['name']} has no saved files. To bring back deleted mail from an archive, add "
                 "--from and --mailbox.")
+    _check_assignments(trees, request)
     for saved in trees:
         if saved.is_complete:
             recovery.from_tree(saved)

@@ -12,7 +12,7 @@ import hashlib
 import json
 import time
 from contextlib import suppress
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Any, List, Optional, Tuple
 
 from base import outcome, ssh
 from base.console import Console
@@ -49,6 +49,10 @@ def _choose_service(status: Json, name: Optional[str]) -> Json:
     if len(candidates) != 1:
         raise UsageError("specify a service; `zcsmgr status` shows which services are in split brain")
     return candidates[0]
+
+
+def _is_inconsistent(losses: Json) -> bool:
+    return bool(losses.get("storage", {}).get("disk") == "Inconsistent")
 
 
 class Recovery:
@@ -177,7 +181,7 @@ class Recovery:
 
     def _save_or_refuse(self, service: Json) -> str:
         try:
-            if self._console.details["losses"].get("storage", {}).get("disk") == "Inconsistent":
+            if _is_inconsistent(self._console.details["losses"]):
                 raise CannotSave(f"the replica on {self._lost} is Inconsistent: a resync has overwritten a "
                                  "part of it, so its files cannot be read")
             return self._save(service)
@@ -205,34 +209,41 @@ class Recovery:
             raise
         except Failure as failure:
             self._console.details.setdefault("recovery", {})["problem"] = str(failure)
-            return (f"The saved mail is NOT all delivered: {str(failure).rstrip('.')}. Run `zcsmgr "
-                    f"recover-mail {self._name}` to deliver it.")
+            reason = "" if failure.code == "NOT_CONFIRMED" else f": {str(failure).rstrip('.')}"
+            return (f"The saved mail is NOT all delivered{reason}. To deliver it, run "
+                    f"`zcsmgr recover-mail {self._name}`.")
+
+    def _write_record(self, record: Json) -> None:
+        for host in self._nodes.connected:
+            host.run("mkdir", "--parents", "--mode=700", tree.STAGING, f"{tree.STAGING}/{self._name}")
+            host.write(self._record, json.dumps(record), 0o600)
+
+    def _discard(self, seen: str) -> str:
+        answer = self._ask_daemon("--yes", "--seen", seen)
+        if answer["result"] != "done":
+            raise outcome.of_answer(answer)
+        return f"The replica on {self._lost} is discarded, and resyncs from its peer."
 
     def run(self) -> str:
-        answer = self._ask_daemon()
-        earlier: Dict[str, Any] = self._here.read_object(self._record)
-        was_saved = earlier.get("node") == self._lost
+        answer, record = self._ask_daemon(), self._here.read_object(self._record)
+        was_saved = record.get("node") == self._lost
+        if "losses" not in answer and not (was_saved and answer["code"] == "REFUSED_NOT_SPLIT"):
+            raise outcome.of_answer(answer)
         text = f"The replica on {self._lost} was already discarded."
         if "losses" in answer:
-            self._console.details["losses"] = answer["losses"]
-            seen = answer["losses"]["seen"]
-            if was_saved and answer["losses"].get("storage", {}).get("disk") == "Inconsistent":
+            losses = self._console.details["losses"] = answer["losses"]
+            generation = losses["seen"].partition(":")[0]
+            if not was_saved or not _is_inconsistent(losses):
+                record = {"node": self._lost, "generation": generation,
+                          "saved": self._save_or_refuse(cluster.service(self._here, self._name))}
+                self._write_record(record)
+                text = self._discard(losses["seen"])
+            elif record.get("generation") == generation:  # The discard has begun, and was interrupted.
                 self._confirm()
-            else:
-                earlier = {"node": self._lost,
-                           "saved": self._save_or_refuse(cluster.service(self._here, self._name))}
-                for host in self._nodes.connected:
-                    host.run("mkdir", "--parents", "--mode=700", tree.STAGING, f"{tree.STAGING}/{self._name}")
-                    host.write(self._record, json.dumps(earlier), 0o600)
-            answer = self._ask_daemon("--yes", "--seen", seen)
-            if answer["result"] != "done":
-                raise outcome.of_answer(answer)
-            text = f"The replica on {self._lost} is discarded, and resyncs from its peer."
-        elif not was_saved or answer["code"] != "REFUSED_NOT_SPLIT":
-            raise outcome.of_answer(answer)
-        self._console.details["saved"] = earlier["saved"] or None
+                text = self._discard(losses["seen"])
+        self._console.details["saved"] = record["saved"] or None
         self._console.paragraph(text)
-        text = self._deliver() if earlier["saved"] else "No file had to be saved."
+        text = self._deliver() if record["saved"] else "No file had to be saved."
         for host in self._nodes.connected:
             with suppress(Failure):
                 host.remove(self._record)

@@ -166,17 +166,17 @@ class Mailboxes(Store):
         return found[2]
 
     def assign(self, number: int, address: str) -> None:
-        """The administrator says whose mailbox had this id."""
+        """The administrator says whose mailbox had this id. That does not overrule a proof."""
         self._assigned[number] = self._look_up(address)
 
     def owner(self, path: str, source: str) -> str:
         blob = places.blob(path)
         if not blob or blob.volume not in self._volumes.values():
             raise StaysAFile("it is in no mailbox of Zimbra's present volumes")
-        if blob.mailbox in self._assigned:
-            return self._assigned[blob.mailbox]
         if blob.mailbox <= self._trusted and blob.mailbox in self._by_number:
             return self._by_number[blob.mailbox].account
+        if blob.mailbox in self._assigned:
+            return self._assigned[blob.mailbox]
         reason = "has been deleted" if blob.mailbox <= self._trusted else "may be another account's now"
         raise StaysAFile(f"mailbox {blob.mailbox} {reason}. If you know its owner, add --assign "
                          f"{blob.mailbox}=ADDRESS to `zcsmgr recover-mail`")
@@ -284,7 +284,7 @@ class Mailboxes(Store):
             for directory in (_mailbox_directory(volume, candidate) for volume in self._volumes.values()):
                 with suppress(FileNotFoundError):
                     if is_same_mailbox(*(os.lstat(top + directory).st_mtime_ns for top in (archive, ""))):
-                        self._trusted = candidate
+                        self._trusted = max(self._trusted, candidate)
                         return
 
     def _archived_blobs(self, archive: str, number: int) -> List[str]:
@@ -301,7 +301,11 @@ class Mailboxes(Store):
         numbers: Set[int] = {number for number, owner in self._assigned.items() if owner == account}
         if account in self._by_account:
             numbers.add(self._by_account[account].number)
-            self._trust_archive(archive, self._by_account[account].number)
+        for number in numbers:
+            self._trust_archive(archive, number)
+            other = self._by_number.get(number)
+            if other and other.account != account and number <= self._trusted:
+                raise Refusal(f"mailbox {number} belongs to {other.address}", "UNKNOWN_MAILBOX")
         archived = [path for number in numbers for path in self._archived_blobs(archive, number)]
         if not archived:
             raise Refusal(f"the archive has no mail of {mailbox}. If the account was created anew since, add "
