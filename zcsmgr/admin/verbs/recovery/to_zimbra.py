@@ -114,7 +114,9 @@ class Mailboxes(Store):
     def __init__(self, host: Host, resource: Json, work: str, folder: str, shared: Dict[str, int]) -> None:
         """work: a directory to create and remove. shared: as "mailboxes" of tree.json."""
         self._host, self._home, self._user = host, resource["directory"], resource["user"]
-        self._work, self._folder = work, folder
+        self._work, self._lock, self._folder = work, f"{work}.lock", folder
+        os.close(os.open(self._lock, os.O_CREAT, 0o600))
+        host.run("flock", self._lock, "true", timeout_s=SLOW_COMMAND_S)  # waits for an interrupted import
         self._volumes: Dict[str, str] = {}  # by id
         self._by_account: Dict[str, Mailbox] = {}
         self._read_tables()
@@ -231,8 +233,11 @@ class Mailboxes(Store):
             commands += (f"selectMailbox {upload.account}\n"
                          f'postRestURL "//?fmt=tar&resolve=skip" {self._work}/{number}.tar\n')
         self._host.write(f"{self._work}/commands", commands)
-        result = self._host.attempt(*self._tool("zmmailbox", "-z", "-f", f"{self._work}/commands"),
-                                    timeout_s=SLOW_COMMAND_S)
+        # mailboxd finishes an upload even after an interruption. So zmmailbox outlives this process, and
+        # holds the lock until its next file is missing.
+        result = self._host.attempt("setsid", "--wait", "flock", self._lock, "timeout", str(SLOW_COMMAND_S),
+                                    *self._tool("zmmailbox", "-z", "-f", f"{self._work}/commands"),
+                                    timeout_s=2 * SLOW_COMMAND_S)
         if result.code != 0:
             raise Failure(f"zmmailbox has failed: {result.message}")
         return digests, result.errors
