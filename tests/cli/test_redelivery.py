@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Saved mail on its way into Maildirs and the hold queue. The lab and the machines add Postfix and Zimbra."""
+import gzip
 import os
 import pathlib
 import shutil
+import struct
 import tempfile
 from unittest import mock
 
@@ -13,7 +15,7 @@ from support.cli.queue_files import queue_file
 
 from base.console import Console
 from base.outcome import Refusal
-from verbs.recovery import mail_file, recover_mail, tree
+from verbs.recovery import mail_file, recover_mail, redo_log, tree
 from verbs.recovery.redelivery import Redelivery, Source, Tally
 from verbs.recovery.to_maildir import Maildirs
 from verbs.recovery.to_queue import Queue
@@ -185,6 +187,24 @@ def test_an_archive_gives_back_only_the_named_users_missing_mail(site):
     assert site.mails() == [mail(1), mail(2)] and not (site.live / "bob").exists()
     with pytest.raises(Refusal, match="must be the path of a Maildir"):
         store.list_missing(str(site.root), "ann@got.com")
+
+
+def redo_records(mailbox, item, change, text):
+    data, address = gzip.compress(text, mtime=0)[10:], b"ann@got.com"
+    stream = b"\x1f\x8b\x08" + bytes(7) + data
+    return (struct.pack(">i", len(stream)) + stream + b"ZMREDO" +
+            struct.pack(">4xi8xi12xii", 27, change, mailbox, len(address)) + address +
+            struct.pack(">13x44s8xi", redo_log.digest(text).encode(), item))
+
+
+def test_a_damaged_blob_is_taken_from_the_redo_log_unless_two_records_name_it(tmp_path):
+    blobs = [f"/opt/zimbra/store/0/7/msg/0/{item}-3.msg" for item in (257, 258, 259)]
+    log = tmp_path / "redo.log"
+    assert not list(redo_log.salvage(str(log), blobs))
+    log.write_bytes(redo_records(8, 257, 3, mail(0)) + redo_records(7, 257, 3, mail(1)) +
+                    redo_records(7, 258, 3, mail(2)) + redo_records(7, 258, 3, mail(3)) +
+                    redo_records(7, 259, 3, mail(4))[:-9])
+    assert dict(redo_log.salvage(str(log), blobs)) == {blobs[0]: mail(1)}
 
 
 def test_an_assignment_is_refused_if_two_trees_have_mail_of_that_mailbox():

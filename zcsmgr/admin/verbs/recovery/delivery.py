@@ -30,11 +30,9 @@ Step = Tuple[List[Saved], Optional[str]]
 
 
 def load(root: str, path: str) -> Saved:
-    try:
-        mail = mail_file.read(root + path)
-        return Saved(path, root + path, mail, *mail_file.identify(root + path, mail))
-    except mail_file.UNREADABLE as error:
-        raise StaysAFile(f"it cannot be read: {getattr(error, 'strerror', None) or error}") from None
+    """Raises one of mail_file.UNREADABLE."""
+    mail = mail_file.read(root + path)
+    return Saved(path, root + path, mail, *mail_file.identify(root + path, mail))
 
 
 def headings(mails: List[Saved]) -> Set[Heading]:
@@ -60,10 +58,15 @@ def acting_as(uid: int, gid: int) -> Iterator[None]:
 
 class Store:
     """Where stored mail goes. An owner is a text that only the store understands."""
+    folder = ""  # into which all mail goes, if it does not return to its own
 
     def owner(self, path: str, source: str) -> str:
         """Raises StaysAFile unless the owner is certain."""
         raise NotImplementedError
+
+    def salvage(self, root: str, paths: List[str]) -> Iterator[Tuple[str, bytes]]:
+        """The mail of these damaged files, if the server has a second copy below that root."""
+        return iter(())
 
     def describe(self, owner: str) -> str:
         raise NotImplementedError

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Decides for each saved mail whether it is delivered, is already there, or stays a file; and delivers."""
-from typing import Callable, Dict, Iterable, List, NamedTuple, Optional, Set, Tuple
+import os
+import tempfile
+from contextlib import suppress
+from typing import Callable, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from base.console import Console
 from verbs.recovery import delivery, header, mail_file, places
@@ -45,15 +48,40 @@ class Redelivery:
         self._to_queue: List[Tuple[Saved, List[str]]] = []  # with the recipients who lack the mail
         self._present: List[str] = []
         self._recorded: Set[str] = set()
+        self._salvaged: Optional["tempfile.TemporaryDirectory[str]"] = None  # is removed with this object
 
     def _leave(self, path: str, reason: str, mail: Mail, has_failed: bool = False) -> None:
         self._tally.left.append(Left(header.clean(self._source.shown + path), reason, mail, has_failed))
 
-    def _classify(self, path: str) -> None:
-        mail = mail_file.UNKNOWN
+    def _leave_damaged(self, path: str) -> None:
+        mail, whose = mail_file.UNKNOWN, ""
+        with suppress(*mail_file.UNREADABLE):
+            mail = mail_file.read(self._source.root + path)
+        with suppress(StaysAFile, OSError):
+            whose = f", and was for {self._store.describe(self._store.owner(path, self._source.root + path))}"
+        self._leave(path, f"the file is damaged or cannot be read{whose}", mail)
+
+    def _load(self, paths: List[str]) -> Iterator[Saved]:
+        damaged = set()
+        for number, path in enumerate(paths):
+            self._console.progress(f"    reading the mail: {number} of {len(paths)}")
+            try:
+                yield delivery.load(self._source.root, path)
+            except mail_file.UNREADABLE:
+                damaged.add(path)
+        for path, data in self._store.salvage(self._source.root, list(damaged)) if damaged else ():
+            self._salvaged = self._salvaged or tempfile.TemporaryDirectory(prefix="zcsmgr-salvaged-")
+            os.makedirs(os.path.dirname(self._salvaged.name + path), exist_ok=True)
+            with open(self._salvaged.name + path, "wb") as file:
+                file.write(data)
+            damaged.remove(path)
+            yield delivery.load(self._salvaged.name, path)
+        for path in sorted(damaged):
+            self._leave_damaged(path)
+
+    def _classify(self, saved: Saved) -> None:
+        path, mail = saved.path, saved.mail
         try:
-            saved = delivery.load(self._source.root, path)
-            mail = saved.mail
             if mail.envelope and self._queue and self._queue.owns(path):
                 self._queued.append(saved)
             elif mail.envelope:
@@ -102,9 +130,8 @@ class Redelivery:
         self._recorded = recorded
         self._tally.present += len(recorded.intersection(paths))
         paths = [path for path in paths if path not in recorded or places.queued(path)]  # may be on hold
-        for number, path in enumerate(paths):
-            self._console.progress(f"    reading the mail: {number} of {len(paths)}")
-            self._classify(path)
+        for saved in self._load(paths):
+            self._classify(saved)
         mails = [*self._queued, *(one for owned in self._stored.values() for one in owned)]
         with self._console.busy("    looking for these mails in the mailboxes and the queue"):
             waiting = self._queue.find(mails) if self._queue and mails else set()
@@ -123,6 +150,8 @@ class Redelivery:
         if owners[SHOWN_OWNERS:]:
             rest = sum(len(self._stored[owner]) for owner in owners[SHOWN_OWNERS:])
             self._console.line(f"  {count(rest, 'mail')} to {len(owners) - SHOWN_OWNERS} more users")
+        if owners and self._store.folder:
+            self._console.line(f'  (each into the folder "{self._store.folder}")')
         if self._to_queue:
             self._console.line(f"  {count(len(self._to_queue), 'mail')} into Postfix's queue")
 

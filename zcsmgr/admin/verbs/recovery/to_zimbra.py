@@ -8,9 +8,7 @@ precedes the split; see comparison.is_same_mailbox().
 The import of a tar file keeps a mail's bytes and takes its date, and runs no filter, forward or vacation
 reply. Unlike addMessage, it does not process invitations. It reports no errors, so the database is asked
 afterwards."""
-import base64
 import email.utils
-import hashlib
 import io
 import os
 import pwd
@@ -27,7 +25,7 @@ from base.host import Host
 from base.outcome import Failure, Refusal
 from base.units import MIB
 from node.cluster import Json
-from verbs.recovery import mail_file, places
+from verbs.recovery import mail_file, places, redo_log
 from verbs.recovery.comparison import is_same_mailbox
 from verbs.recovery.delivery import ByOwner, Copies, Saved, StaysAFile, Step, Store, headings
 from zimbra.zimbra import as_user
@@ -114,7 +112,7 @@ class Mailboxes(Store):
     def __init__(self, host: Host, resource: Json, work: str, folder: str, shared: Dict[str, int]) -> None:
         """work: a directory to create and remove. shared: as "mailboxes" of tree.json."""
         self._host, self._home, self._user = host, resource["directory"], resource["user"]
-        self._work, self._lock, self._folder = work, f"{work}.lock", folder
+        self._work, self._lock, self.folder = work, f"{work}.lock", folder
         os.close(os.open(self._lock, os.O_CREAT, 0o600))
         host.run("flock", self._lock, "true", timeout_s=SLOW_COMMAND_S)  # waits for an interrupted import
         self._volumes: Dict[str, str] = {}  # by id
@@ -183,8 +181,11 @@ class Mailboxes(Store):
         raise StaysAFile(f"mailbox {blob.mailbox} {reason}. If you know its owner, add --assign "
                          f"{blob.mailbox}=ADDRESS to `zcsmgr recover-mail`")
 
+    def salvage(self, root: str, paths: List[str]) -> Iterator[Tuple[str, bytes]]:
+        return redo_log.salvage(f"{root}{self._home}/{redo_log.PATH}", paths)
+
     def describe(self, owner: str) -> str:
-        return f'{self._addresses[owner]}, folder "{self._folder}"'
+        return self._addresses[owner]
 
     def addresses(self, owner: str, mail: Saved) -> List[str]:
         return [self._addresses[owner]]
@@ -215,10 +216,10 @@ class Mailboxes(Store):
             for number, saved in enumerate(mails):
                 with mail_file.content(saved.source) as chunks:
                     data = b"".join(chunks)
-                entry = tarfile.TarInfo(f"{self._folder}/{number}.eml")
+                entry = tarfile.TarInfo(f"{self.folder}/{number}.eml")
                 entry.size, entry.mtime, entry.mode = len(data), _received_time(saved), UNREAD
                 tar.addfile(entry, io.BytesIO(data))
-                digests.append(base64.b64encode(hashlib.sha256(data).digest(), b"+,").decode())
+                digests.append(redo_log.digest(data))
         return digests
 
     def _upload(self, batch: List[Upload]) -> Tuple[List[List[str]], str]:
