@@ -52,7 +52,7 @@
  *                "until": "address" | null, "maintenance", "failures",
  *                "users": {"state": "served" | "not served" | "in doubt" | "unknown", "since_s",
  *                          "at_least": true if it began before this daemon started},
- *                "failover": ANSWER, "switchover": ANSWER,
+ *                "failover": ANSWER, "switchover": ANSWER, "saved": [{"node", "path", "complete"}],
  *                "progress": that of a start, stop or flush (docs/json.md), or null,
  *                "resources": [{"name", "type", "state": "up" | "down" | "unknown" | "failed",
  *                               "detail"}],                        (of this node)

@@ -250,6 +250,8 @@
 	REASON(WHY_FAILURES, NOTICE, "{service}: failure count on {node} is {n} within restart.window", "To clear it, run `zcsmgr cleanup {service}`") \
 	REASON(WHY_INSPECT, NOTICE, "{service}: to read its logs or delete files, mount its disk with `zcsmgr start {service} --until {resource} --on {node}`. After the fix, run `zcsmgr start {service}`", "") \
 	REASON(WHY_UNLINKED, WARNING, "{service}: DRBD on {node} is not connected", "") \
+	REASON(WHY_SAVED, NOTICE, "{service}: {node} has the saved files of a discarded replica", "") \
+	REASON(WHY_SAVED_INCOMPLETE, NOTICE, "{service}: {node} has an incomplete copy of a replica's files", "") \
 	/* status: the cluster and its nodes */ \
 	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states", "") \
 	REASON(WHY_MANUAL, NOTICE, "manual mode: not every node has a fence agent, so failover from a lost node waits for `zcsmgr confirm-down NODE`", "") \

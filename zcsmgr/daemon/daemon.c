@@ -87,7 +87,7 @@ static bool open_executor(struct daemon *daemon)
 	static const struct executor_callbacks callbacks = {
 		.verdict = watches_verdict,
 		.storage = watches_storage,
-		.line = watches_drbd_problem,
+		.line = watches_line,
 		.repair = watches_repair,
 	};
 
@@ -267,6 +267,8 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->outages.membership = &daemon->membership;
 	daemon->alerts.claims.context = context;
 	daemon->alerts.context = context;
+	daemon->saved_scan.context = context;
+	daemon->saved_scan.facts = &daemon->facts;
 	daemon->agents.context = context;
 	daemon->agents.membership = &daemon->membership;
 	daemon->agents.memory = &daemon->fence_memory;
@@ -429,6 +431,7 @@ void daemon_close(struct daemon *daemon)
 	if (daemon->context.executor)
 		executor_close(daemon->context.executor);
 	starts_close(&daemon->starts);
+	saved_scan_close(&daemon->saved_scan);
 	complaints_close(&daemon->complaints);
 	facts_close(&daemon->facts);
 	comparison_close(&daemon->comparison);

@@ -10,6 +10,7 @@
 /* These include the parts below them. */
 #include "lifecycle.h"
 #include "outages.h"
+#include "saved_scan.h"
 #include "staging.h"
 
 enum { DAEMON_POSTED = 64 }; /* events that wait for the end of a step */
@@ -63,6 +64,7 @@ struct daemon {
 	struct alerts alerts;
 	struct problems problems;
 	struct outages outages;
+	struct saved_scan saved_scan;
 	struct debug_log debug_log;
 };
 

@@ -290,6 +290,7 @@ static void update_observers(struct daemon *daemon)
 	outages_follow(&daemon->outages, &situation);
 	complaints_send(&daemon->complaints, daemon->context.cluster, &situation,
 			node_report_build(&situation));
+	saved_scan_follow(&daemon->saved_scan);
 	agents_follow(&daemon->agents, &status);
 	comparison_follow(&daemon->comparison, &status);
 	peer_macs_follow(&daemon->peer_macs, &status);

@@ -48,8 +48,10 @@ static void watch(struct watches *watches, int service, int resource)
 
 static void unwatch(struct watches *watches, int service, int resource)
 {
+	const struct service_config *config = &watches->context->config->services[service];
 	struct fact *fact = &watches->facts->of[service][resource];
 
+	facts_saved_tree(watches->facts, config->name, config->resources[resource].name, "");
 	watches_leftovers_end(watches->leftovers, service, resource);
 	if (fact->watched)
 		executor_unwatch(watches->context->executor, service, resource);
@@ -230,11 +232,14 @@ void watches_storage(void *data, int service, int resource, const struct storage
 	context_step(watches->context, &event, NULL);
 }
 
-void watches_drbd_problem(void *data, int service, int resource, const char *line)
+void watches_line(void *data, int service, int resource, const char *line)
 {
 	struct watches *watches = ((struct child_owners *)data)->watches;
 	const struct service_config *config = &watches->context->config->services[service];
 
 	if (config->resources[resource].type == RESOURCE_DRBD)
 		facts_drbd_problem(watches->facts, config->name, line);
+	else if (config->resources[resource].type == RESOURCE_FILESYSTEM)
+		facts_saved_tree(watches->facts, config->name, config->resources[resource].name,
+				 line);
 }

@@ -32,6 +32,6 @@ void watches_repair(void *data, int service, const char *text);
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
 		     unsigned flags);
 void watches_storage(void *data, int service, int resource, const struct storage *storage);
-void watches_drbd_problem(void *data, int service, int resource, const char *line);
+void watches_line(void *data, int service, int resource, const char *line);
 
 #endif

@@ -11,6 +11,7 @@
 #include "node_report.h"
 #include "redundancy.h"
 #include "resource_complaints.h"
+#include "saved_report.h"
 #include "text.h"
 #include "users.h"
 
@@ -503,6 +504,8 @@ json_t *explain(const struct situation *situation)
 		add_line(&list, failed_start_advice(situation, i));
 	about_reports(&list);
 	about_daemons(&list);
+	for (unsigned i = 0; i < status->service_count; i++)
+		saved_report_explain(situation, i, list.lines);
 	return list.lines;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "clocks.h"
+#include "saved_trees.h"
 #include "text.h"
 
 const char *facts_state_name(enum fact_state state)
@@ -140,8 +141,30 @@ void facts_drbd_problem(struct facts *facts, const char *service, const char *te
 		json_object_set_new(facts->drbd_problems, service, json_array());
 }
 
+void facts_saved_tree(struct facts *facts, const char *service, const char *resource,
+		      const char *line)
+{
+	json_t *places = json_object_get(facts->saved, service);
+	char clean[SAVED_LINE_SIZE];
+
+	text_clean(clean, sizeof(clean), line, strlen(line));
+	if (!*line) {
+		json_object_del(places, resource);
+		return;
+	}
+	if (!facts->saved)
+		facts->saved = json_object();
+	if (!places)
+		json_object_set_new(facts->saved, service, json_object());
+	places = json_object_get(facts->saved, service);
+	if (!json_object_get(places, resource))
+		json_object_set_new(places, resource, json_array());
+	json_array_append_new(json_object_get(places, resource), json_string(clean));
+}
+
 void facts_close(struct facts *facts)
 {
+	json_decref(facts->saved);
 	json_decref(facts->drbd_problems);
 }
 

@@ -48,6 +48,7 @@ struct facts {
 	char state_directory[FACTS_TEXT_SIZE]; /* why it is not writable; empty: it is */
 	struct retries retries;
 	json_t *drbd_problems; /* {SERVICE: [a problem with its DRBD settings]}; NULL: none yet */
+	json_t *saved; /* {SERVICE: {RESOURCE: [a line of saved_trees.h]}}; NULL: none yet */
 };
 
 const char *facts_state_name(enum fact_state state);
@@ -67,6 +68,11 @@ const struct fence_fact *facts_fence_of(const struct facts *facts, uint32_t node
 
 /* Adds a problem with the service's DRBD settings. "" removes all of them. */
 void facts_drbd_problem(struct facts *facts, const char *service, const char *text);
+
+/* Adds a line of saved_trees.h. "" removes those of the resource. Resource "": the state directory.
+ */
+void facts_saved_tree(struct facts *facts, const char *service, const char *resource,
+		      const char *line);
 
 void facts_close(struct facts *facts);
 

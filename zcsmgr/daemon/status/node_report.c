@@ -6,6 +6,7 @@
 #include "field.h"
 #include "findings.h"
 #include "resource_complaints.h"
+#include "saved_report.h"
 #include "start_report.h"
 #include "text.h"
 
@@ -94,6 +95,7 @@ json_t *node_report_build(const struct situation *situation)
 		json_object_set_new(report, fields[i].key, fields[i].own(situation));
 	json_object_set_new(report, KEY_VOTE_DOUBTED, json_boolean(situation->vote_doubted));
 	json_object_set_new(report, START_REPORT_KEY, start_report_build(situation));
+	json_object_set_new(report, SAVED_REPORT_KEY, saved_report_build(situation));
 	add_unless_empty(report, KEY_DANGERS, situation->dangers);
 	add_unless_empty(report, NODE_REPORT_QUORUM_FAULTS, situation->quorum_faults);
 	add_unless_empty(report, NODE_REPORT_PREMISES, situation->premises);

@@ -9,7 +9,7 @@
  *            "quorum_server": as in struct cluster_qdevice, "vote_doubted": BOOLEAN,
  *            "dangers": its findings that can lose data, if there are any,
  *            "premises", "quorum_faults": premises_settings(), and premises_faults() if there are
- * any, "starts": as in start_report.h, if there are any}
+ * any, "starts", "saved": as in start_report.h and saved_report.h, if there are any}
  *
  * A report is sent in PEER_STATUS. Older daemons send none, which counts as "nothing is wrong".
  */

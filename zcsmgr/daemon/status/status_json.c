@@ -15,6 +15,7 @@
 #include "readiness.h"
 #include "redundancy.h"
 #include "resource_complaints.h"
+#include "saved_report.h"
 #include "start_report.h"
 #include "users.h"
 
@@ -293,6 +294,7 @@ static json_t *build_service(const struct situation *situation, const json_t *re
 	set(object, "switchover", readiness_of_service(situation, index, READINESS_SWITCHOVER));
 	set(object, "resources", build_resources(situation, index));
 	set(object, "nodes", build_service_nodes(situation, index));
+	set(object, "saved", saved_report_trees(situation, index));
 	set(object, "why", explain_why(reasons, config->name));
 	return object;
 }

@@ -224,6 +224,8 @@ static void act(int action)
 	context->spare_ms = spare_of(context->resource, action);
 	if (action == WATCH && context->resource->type == RESOURCE_DRBD)
 		context->tell_line = report_drbd_problem;
+	if (action == WATCH && context->resource->type == RESOURCE_FILESYSTEM)
+		context->tell_line = NULL; /* saved trees are no verdict */
 	if (action < WATCH)
 		extend(context, 0);
 	if (action == START_ALONE)

@@ -69,8 +69,8 @@ struct driver_context {
 	int (*tell_verdict)(struct driver_context *context, enum verdict verdict);
 	int (*tell_storage)(struct driver_context *context, const struct storage *storage,
 			    int minor);
-	/* For watch_leftover(), DRBD's watch(), and the progress of an operation
-	 * (start_progress.h): reports one line, shorter than DRIVER_LINE. */
+	/* For watch_leftover(), the watch() of DRBD and of a file system, and the progress of an
+	 * operation (start_progress.h): reports one line, shorter than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
 	/*
 	 * Asks the daemon to kill the child that much later; the caller then moves deadline_ms. The

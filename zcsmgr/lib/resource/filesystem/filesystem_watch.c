@@ -8,16 +8,19 @@
 #include <fcntl.h>
 #include <libmount.h>
 #include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
 #include "clocks.h"
+#include "digest.h"
 #include "filesystem_device.h"
 #include "filesystem_freeze.h"
 #include "filesystem_shared.h"
 #include "filesystem_sysfs.h"
+#include "saved_trees.h"
 #include "text.h"
 
 enum {
@@ -153,8 +156,29 @@ struct watch {
 	struct libmnt_monitor *monitor;
 	enum verdict verdict;
 	struct filesystem_monitor_state memory;
-	uint64_t check_ms; /* when to read again and send a keepalive; 0: at once */
+	uint64_t check_ms;     /* when to read again and send a keepalive; 0: at once */
+	uint64_t saved_digest; /* of the saved trees that were last reported */
 };
+
+/* After a change, reports an empty line and then a line for each saved tree. */
+static void report_saved_trees(struct watch *watch)
+{
+	struct driver_context *context = watch->context;
+	char directory[CONFIG_PATH_SIZE + sizeof(SAVED_ON_REPLICA)];
+	uint64_t before = watch->saved_digest;
+	struct saved_trees trees;
+
+	snprintf(directory, sizeof(directory), "%s/" SAVED_ON_REPLICA,
+		 context->resource->filesystem.directory);
+	saved_trees_find(&trees, directory, false);
+	watch->saved_digest =
+		digest_add(DIGEST_OF_NOTHING, trees.lines, trees.count * sizeof(trees.lines[0]));
+	if (watch->saved_digest == before || !context->tell_line)
+		return;
+	context->tell_line(context, "");
+	for (unsigned i = 0; i < trees.count; i++)
+		context->tell_line(context, trees.lines[i]);
+}
 
 static int report(struct watch *watch, enum verdict verdict)
 {
@@ -168,8 +192,10 @@ static enum verdict check_with_freeze(struct watch *watch)
 {
 	enum verdict verdict = check_all(watch->context, &watch->memory);
 
-	if (verdict == VERDICT_OK && !filesystem_is_shared(watch->context))
+	if (verdict == VERDICT_OK && !filesystem_is_shared(watch->context)) {
 		filesystem_freeze_report(watch->context);
+		report_saved_trees(watch);
+	}
 	return verdict;
 }
 
