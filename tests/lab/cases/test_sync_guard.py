@@ -2,6 +2,7 @@
 """The driver repairs the settings with which Zimbra loses data, and shows what it cannot repair.
 test_durability.py and test_sync_faults.py count the mail."""
 
+import json
 import time
 
 import pytest
@@ -186,6 +187,14 @@ def test_a_mariadb_that_has_started_with_nosync_is_shown_until_its_restart(lab):
     wait_fine(lab, 1)
     assert in_force(lab, 1) == []
     assert "MariaDB" not in lab.zcsmgr(1, "check", check=False, timeout=PATIENCE_S).stdout
+
+
+def test_a_volume_that_compresses_is_shown_until_its_advice_is_followed(lab):
+    lab.as_zimbra(1, "zmvolume -e -id 1 -c true")
+    wait_shown(lab, "compresses mail")
+    findings = json.loads(lab.zcsmgr(1, "--json", "check", check=False, timeout=PATIENCE_S).stdout)
+    lab.as_zimbra(1, next(one["text"] for one in findings if "compresses mail" in one["text"]).split("`")[1])
+    wait_fine(lab, 1)
 
 
 def test_a_password_with_xml_entities_is_understood(lab):

@@ -60,6 +60,7 @@ check_mariadb() {
 }
 
 # Type 10 is an index. Since Zimbra 10, store_type 2 is an object store, whose path is no directory.
+# mailboxd syncs a compressed blob before it writes the blob's end. Type 1 is a volume for new mail.
 list_mariadb_data() {
 	local directories volumes data log
 	if ! directories=$(sql "SELECT @@datadir, @@innodb_log_group_home_dir" --skip-column-names 2>&1) ||
@@ -75,6 +76,11 @@ list_mariadb_data() {
 		"store_type" in column && $column["store_type"] != 1 {
 			print "objects", "Volume " $column["name"] ", an object store", $column["path"]
 			next
+		}
+		$column["type"] == 1 && $column["compress_blobs"] == 1 {
+			print "error", "durability", "Volume " $column["name"] " compresses mail, which Zimbra does not" \
+				" sync completely, so a failover loses acknowledged mail. As the Zimbra user, run" \
+				" `zmvolume -e -id " $column["id"] " -c false`"
 		}
 		{
 			path = $column["path"]
