@@ -10,6 +10,7 @@ import gzip
 import hashlib
 import os
 import shutil
+import struct
 import subprocess
 import threading
 import time
@@ -30,6 +31,8 @@ FOLDER, MESSAGE = 1, 5  # mail_item.type
 INBOX = 2
 SYSTEM_FOLDERS = {INBOX: "Inbox", 3: "Trash", 4: "Junk", 5: "Sent", 6: "Drafts"}
 GROUPS = 100
+GZIP_HEADER = b"\x1f\x8b\x08\0\0\0\0\0\0\xff"  # Java's
+DEFLATE_BLOCK_BYTES = 16384
 # Zimbra's columns and indexes, as far as they are here. `flags` and `headers` are the stand-in's own.
 ITEM_TABLE = """(
     mailbox_id INT UNSIGNED, id INT UNSIGNED, type TINYINT NOT NULL, folder_id INT UNSIGNED,
@@ -54,6 +57,7 @@ class Mail(NamedTuple):
 
 class Incoming(NamedTuple):
     text: bytes
+    data: bytes  # as stored
     locator: int
     volume: str
     path: Path
@@ -109,12 +113,29 @@ def incoming(text: bytes) -> Iterator[Incoming]:
         locator, volume, is_compressed = sql.fetchone()
     path = Path(f"{volume}/incoming/{time.time_ns() // 10**6}-{uuid.uuid4().int % 10**9}.msg")
     path.parent.mkdir(parents=True, exist_ok=True)
-    append_synced(path, gzip.compress(text, mtime=0) if is_compressed else text,
-                  "debug_disable_message_store_fsync")
+    data = GZIP_HEADER + gzip.compress(text)[len(GZIP_HEADER):] if is_compressed else text
+    # Zimbra syncs the file before it closes the compressor, which still has the last block.
+    synced = max(len(data) - DEFLATE_BLOCK_BYTES, len(GZIP_HEADER)) if is_compressed else len(data)
+    append_synced(path, data[:synced], "debug_disable_message_store_fsync")
+    with open(path, "ab") as file:
+        file.write(data[synced:])
     try:
-        yield Incoming(text, locator, volume, path)
+        yield Incoming(text, data, locator, volume, path)
     finally:
         path.unlink()
+
+
+def redo_record(mailbox: "Mailbox", uid: int, change: int, mail: Incoming) -> bytes:
+    """Zimbra's CreateMessage in version 1.42, without the fields between the item's id and the data. For a
+    mail with several recipients, Zimbra logs the data once, in a record of its own."""
+    def counted(data: bytes) -> bytes:
+        return struct.pack(">i", len(data)) + data
+
+    now_ms = time.time_ns() // 10**6
+    return (b"ZMREDO" + struct.pack(">hhiqi12xq", 1, 42, 27, now_ms, change, mailbox.id) +
+            counted(mailbox.account.name.encode()) + struct.pack(">q?", now_ms, False) +
+            counted(digest(mail.text).encode()) + struct.pack(">qi", len(mail.text), uid) +
+            counted(mail.data))
 
 
 def find_mailbox(sql: Cursor, account: Account) -> Optional[int]:
@@ -211,7 +232,7 @@ class Mailbox:
                         [self.id, uid, MESSAGE, folder, date or int(time.time()), len(mail.text),
                          mail.locator, digest(mail.text), change, flags,
                          mail.text.partition(b"\r\n\r\n")[0][:65535]])
-            append_synced(Path(f"{ROOT}/redolog/redo.log"), f"CreateMessage {blob}\n".encode(),
+            append_synced(Path(f"{ROOT}/redolog/redo.log"), redo_record(self, uid, change, mail),
                           "debug_disable_redolog_fsync")
 
     def mails(self, folder: int) -> list[Mail]:

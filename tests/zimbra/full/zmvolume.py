@@ -52,7 +52,7 @@ def change(number: int, is_deletion: bool) -> None:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(usage=__doc__)
+    parser = argparse.ArgumentParser(usage=__doc__, allow_abbrev=False)
     verbs = parser.add_mutually_exclusive_group(required=True)
     for short, long in (("-l", "--list"), ("-a", "--add"), ("-e", "--edit"), ("-sc", "--setCurrent"),
                         ("-d", "--delete")):
@@ -61,15 +61,15 @@ def main() -> None:
     parser.add_argument("-n", "--name")
     parser.add_argument("-t", "--type", choices=TYPES)
     parser.add_argument("-p", "--path")
-    parser.add_argument("-c", "--compress", choices=("true", "false"))
+    parser.add_argument("-c", "--compressBlobs", choices=("true", "false"))
     parser.add_argument("-ct", "--compressionThreshold", type=int)
     options = parser.parse_args()
     if options.list:
         show()
     elif options.add and options.name and options.type and options.path:
         add(options.name, options.type, options.path)
-    elif options.edit and options.id and options.compress:
-        edit(options.id, options.compress == "true", options.compressionThreshold)
+    elif options.edit and options.id and options.compressBlobs:
+        edit(options.id, options.compressBlobs == "true", options.compressionThreshold)
     elif (options.setCurrent or options.delete) and options.id:
         change(options.id, options.delete)
     else:
