@@ -193,7 +193,7 @@ def redo_records(mailbox, item, change, text):
     data, address = gzip.compress(text, mtime=0)[10:], b"ann@got.com"
     stream = b"\x1f\x8b\x08" + bytes(7) + data
     return (struct.pack(">i", len(stream)) + stream + b"ZMREDO" +
-            struct.pack(">4xi8xi12xii", 27, change, mailbox, len(address)) + address +
+            struct.pack(">4xi8xi16xii", 27, change, mailbox, len(address)) + address +
             struct.pack(">13x44s8xi", redo_log.digest(text).encode(), item))
 
 

@@ -21,7 +21,7 @@ from verbs.recovery import mail_file, places
 PATH = "redolog/redo.log"
 # CreateMessage: the version, the operation, the time; the change; the transaction; the mailbox; and the
 # length of the recipient's address, or -1. The date, a flag and the digest's length follow that address.
-CREATE_MESSAGE = re.compile(rb"ZMREDO.{4}\0\0\0\x1b.{8}(.{4}).{12}(.{4})(.{4})", re.S)
+CREATE_MESSAGE = re.compile(rb"ZMREDO.{4}\0\0\0\x1b.{8}(.{4}).{16}(.{4})(.{4})", re.S)
 AFTER_ADDRESS = struct.Struct(">13x44s8xi")  # the digest; the size; the item
 # The data of a blob follows its length, and begins with the gzip header that Java writes.
 COMPRESSED = re.compile(rb"\x1f\x8b\x08\0{6}[\0\xff]")
