@@ -62,7 +62,7 @@ class Recovery:
         self._name = _choose_service(status, options.service)["name"]
         self._nodes = Nodes(console, here, status["node"], options.login or "")
         self._lost = options.discard
-        # Exists on the nodes from the end of the saving until the command has finished.
+        # Exists on the nodes from the end of the saving until the mail is delivered.
         self._record = f"{tree.STAGING}/{self._name}/.recovery.json"
 
     def _ask_daemon(self, *more: str) -> Json:
@@ -203,8 +203,10 @@ class Recovery:
                     "to the replica, and delivers their mail.")
         try:
             daemon.await_start(self._console, self._here, self._name, {self._here: service["failures"]})
-            return recover_mail.recover(self._console, self._nodes, self._name,
+            text = recover_mail.recover(self._console, self._nodes, self._name,
                                         recover_mail.Request(yes=self._options.yes))
+            self._remove_record()
+            return text
         except Interrupted:
             raise
         except Failure as failure:
@@ -217,6 +219,11 @@ class Recovery:
         for host in self._nodes.connected:
             host.run("mkdir", "--parents", "--mode=700", tree.STAGING, f"{tree.STAGING}/{self._name}")
             host.write(self._record, json.dumps(record), 0o600)
+
+    def _remove_record(self) -> None:
+        for host in self._nodes.connected:
+            with suppress(Failure):
+                host.remove(self._record)
 
     def _discard(self, seen: str) -> str:
         answer = self._ask_daemon("--yes", "--seen", seen)
@@ -243,11 +250,10 @@ class Recovery:
                 text = self._discard(losses["seen"])
         self._console.details["saved"] = record["saved"] or None
         self._console.paragraph(text)
-        text = self._deliver() if record["saved"] else "No file had to be saved."
-        for host in self._nodes.connected:
-            with suppress(Failure):
-                host.remove(self._record)
-        return text
+        if record["saved"]:
+            return self._deliver()
+        self._remove_record()
+        return "No file had to be saved."
 
 
 def run(options: argparse.Namespace, console: Console, here: Host) -> str:
