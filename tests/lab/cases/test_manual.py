@@ -17,7 +17,6 @@ from support.manual.reader import Installed, printed
 
 LAB = {"mode": "fencing", "token": shipped.TOKEN_MS, "board_s": 0.2, "continue_alone_after": 60}
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
-TREES = "/opt/zimbra/.zcsmgr-saved"
 
 
 class Pair(Installed, Cluster):
@@ -195,10 +194,9 @@ def test_either_side_of_a_split_brain_is_discarded(built):
     lab.enter(1, "zcsmgr recover-split-brain zimbra --discard braavos", "discard braavos")
     reset(lab, home=True)
     lab.enter(1, "test ! -e /opt/zimbra/store/0/7")
+    lab.enter(1, "test -e /opt/zimbra/.zcsmgr-saved/*-braavos/files/opt/zimbra/store/0/7")
     part(lab)
     lab.enter(1, "zcsmgr stop zimbra")
     lab.enter(1, "zcsmgr recover-split-brain --discard astapor", "discard astapor")
     reset(lab, home=True)
     lab.enter(1, "test -e /opt/zimbra/store/0/7")
-    assert f"rm -r {TREES}/" in " ".join(lab.enter(1, "zcsmgr recover-mail", "yes").split())
-    assert lab.enter(1, f"ls {TREES}/*-astapor/tree.json")

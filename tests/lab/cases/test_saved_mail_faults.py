@@ -32,7 +32,7 @@ def test_each_step_is_interrupted_with_a_staged_tree(recovery, fault):
 
 def fill(case, directory):
     """Leaves room for the service, but not for a tree."""
-    case.lab.shell(case.kept, f"fallocate --length $(($(df --output=avail {directory} | tail -1) - 16384))K "
+    case.lab.shell(case.kept, f"fallocate --length $(($(df --output=avail {directory} | tail -1) - 4096))K "
                               f"{directory}/filler")
 
 

@@ -12,9 +12,12 @@ from support.zimbra.saved_mail import pairs, recovery  # noqa: F401
 def test_every_mail_of_both_replicas_is_in_its_mailbox_once(recovery, way, ending):
     case = recovery(way, ending)
     node = case.kept if ending == "stop" else case.discarded
+    if (way, ending) == ("standby_restored", "stop"):
+        assert "`zcsmgr stop zimbra`" in case.ask(node, *case.command, "--yes", code=1)["text"]
+        case.lab.zcsmgr(node, "stop", "zimbra", timeout=PATIENCE_S)
     case.check_preview(3 - node)
     answer = case.finish(node)
-    if (way, ending) == ("both_rolled_back", "stop"):
+    if way in ("standby_restored", "both_rolled_back") and ending == "stop":
         assert "`zcsmgr recover-mail zimbra`" in answer["text"]
         case.lab.zcsmgr(node, "start", "zimbra", timeout=PATIENCE_S)
         case.ask(node, "recover-mail", "zimbra", "--yes")

@@ -72,7 +72,10 @@ def test_what_would_be_lost_is_shown_and_saved_and_only_then_discarded(parted, t
         side["link"] == "Connected" and side["disk"] == "UpToDate" for side in storages(lab, 1)))
     watch.sees_nothing()
     watch.judge()
-    assert recover(lab, 1, "--discard", NAMES[1], "--yes", check=False).returncode == 1
+    assert recover(lab, 1, "--discard", NAMES[1], "--yes", "--without-saving", check=False).returncode == 1
+    # The quick stand-in has no mailboxes, so the delivery remains to be repeated.
+    repeated = " ".join(recover(lab, 1, "--discard", NAMES[1], "--yes").stdout.split())
+    assert "was already discarded" in repeated and "NOT all delivered" in repeated
     mail.flows()
     assert lab.pids(1, "master") == suite
     lab.zcsmgr(1, "move", "zimbra", NAMES[1])

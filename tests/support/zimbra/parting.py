@@ -80,6 +80,7 @@ class Parting:
         self.users = [ANN, BOB]
         self.stranger = f"carol{self.tag}@got.com"  # Only the discarded replica has this account.
         self.stranger_id = None  # of her mailbox
+        self.queued = ["deferred", "held", "queued"]  # only on the discarded replica
         self.node = self._serve(lab.wait_holder(seconds=PATIENCE_S))
         self.discarded, self.kept = self.node, 3 - self.node
         self.expected = lab.mailboxes(*self.users)
@@ -265,6 +266,10 @@ class Parting:
         self._end_both(snapshot)
         snapshot.start()
         lab.restore_power(self.discarded)
+        if self.ending == "stop":  # It knows that its replica is newer, and serves it again.
+            self._serve(self.discarded)
+            self._wait_delivered("queued", [BOB])
+            self.queued.remove("queued")
 
     def _end_both(self, snapshot):
         """The standby must not take over, and deliver the queue."""

@@ -8,6 +8,7 @@ import json
 import os
 import pty
 import re
+import signal
 import subprocess
 import tempfile
 
@@ -78,7 +79,9 @@ class Recovery:
         keyboard, terminal = pty.openpty()
         line = lab.command(node, ["setsid", "--ctty", "--wait", "zcsmgr", *self.command, "--yes"])
         with tempfile.NamedTemporaryFile() as screen:
-            self.process = subprocess.Popen(line, stdin=terminal, stdout=screen, stderr=screen)
+            # A test that runs in the background ignores SIGINT, and the command would inherit that.
+            self.process = subprocess.Popen(line, stdin=terminal, stdout=screen, stderr=screen,
+                                            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
 
             def is_held():
                 assert self.process.poll() is None, f"the command has ended before {step}"
@@ -128,16 +131,18 @@ class Recovery:
         """Without a confirmation the command only shows what the discarded replica has."""
         answer, name = self.ask(node, *self.command, code=1), self.parting.name
         assert answer["code"] == "NOT_CONFIRMED", answer
-        stored = {"both": [BOB], "late": [BOB], "stored": [BOB], "compressed": [ANN],
-                  "private": [self.parting.stranger], "shared": [ANN, BOB]}
-        queued = {"deferred": [ANN, BOB], "held": [BOB], "queued": [BOB]}
-        wanted = [name(word) for word, users in stored.items() for _ in users] + [*map(name, queued)]
+        users = {"both": [BOB], "late": [BOB], "stored": [BOB], "compressed": [ANN], "shared": [ANN, BOB],
+                 "private": [self.parting.stranger], "deferred": [ANN, BOB], "held": [BOB], "queued": [BOB]}
+        wanted = [*map(name, users), name("shared")]  # Each mailbox has a file of a stored mail.
         losses = answer["losses"]
+        if self.parting.ending == "cut" and any(not mail["subject"] for mail in losses["list"]):
+            # Zimbra does not sync the end of a compressed blob. It is counted, but has no readable header.
+            wanted[wanted.index(name("compressed"))] = ""
+            del users["compressed"]
         assert sorted(mail["subject"] for mail in losses["list"]) == sorted(wanted)
-        assert (losses["mails"], losses["queued"]) == (len(wanted), len(queued))
+        assert (losses["mails"], losses["queued"]) == (len(wanted), len(self.parting.queued))
         recipients = {mail["subject"]: mail["to"] for mail in losses["list"]}
-        assert all(user in recipients[name(word)] for word, users in queued.items() for user in users)
-        assert recipients[name("compressed")] == ANN
+        assert all(user in recipients[name(word)] for word in users for user in users[word])
         assert self.is_undecided() and not self.trees(self.kept)
 
     def _wait_for_queue(self, node, wanted):
@@ -191,5 +196,6 @@ class Recovery:
     def _remove_trees(self, node):
         """By the command that recover-mail names."""
         assert self.trees(node) and not self.trees(3 - node)
-        self.lab.shell(node, self.ask(node, "recover-mail", "--yes")["text"].split("`")[-2])
+        shown = self.lab.zcsmgr(node, "recover-mail", timeout=PATIENCE_S).stdout
+        self.lab.shell(node, " ".join(shown.split("`")[-2].split()))
         assert not self.lab.shell(node, f"ls -A {TREES}", check=False)
