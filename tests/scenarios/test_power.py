@@ -95,6 +95,6 @@ def test_the_operator_accepts_a_copy_that_lacks_mail(lab, active, passive):
     for node in lab.nodes:
         lab.wait_why(node, "WHY_SPLIT_BRAIN")
     assert lab.service(active)["holder"] == NAMES[passive - 1]
-    lab.zcsmgr(passive, "recover-split-brain", "--discard", NAMES[active - 1], "--yes")
+    lab.zcsmgr(passive, "recover-split-brain", "--discard", NAMES[active - 1], "--without-saving", "--yes")
     lab.wait_sync()
     lab.zcsmgr(passive, "move", "zimbra", NAMES[active - 1])
