@@ -148,7 +148,7 @@ class MailRecovery:
         parts += [f"{number} {text}" for number, text in (
             (numbers["requeued"], f"{done}put into the queue"), (tally.present, "already there"),
             (tally.deleted, "from before the split and deleted or sent since (--with-deleted delivers them)"),
-            (len(tally.left), "left as files")) if number]
+            (len(tally.left), "not delivered")) if number]
         if any(one.has_failed for one in tally.left):
             raise Failure(f"{', '.join(parts)}. Fix the cause, and repeat the command", "NOT_DELIVERED")
         return f"{', '.join(parts)}."
