@@ -53,6 +53,7 @@ class Servers(Reader, SystemdCluster):
     def _write_node(self, node):
         super()._write_node(node)
         write(self.node_path(node, "rtc"), "")
+        os.symlink(f"{PROGRAMS}/usr/sbin/dmsetup", self.node_path(node, "upper/usr/local/sbin/dmsetup"))
         for unit in "corosync.service", "corosync-qdevice.service":
             os.unlink(self.node_path(node, "upper/etc/systemd/system/multi-user.target.wants", unit))
 
