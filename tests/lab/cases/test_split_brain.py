@@ -57,15 +57,19 @@ def test_what_would_be_lost_is_shown_and_saved_and_only_then_discarded(parted, t
     loops = command(*list_loops)
     shown = recover(lab, 1, "--discard", NAMES[1], check=False)
     assert shown.returncode == 1 and "--yes" in shown.stderr
-    assert sorted(re.findall(r"^    (order \d+)$", shown.stdout, re.M)) == sorted(ORDERS)
-    assert "/opt/zimbra/store/0/7/msg/0/1-1.msg" in shown.stdout and f"\n{LOST} mails in" in shown.stdout
+    subjects = re.findall(r"^    to .*\n    (.*)$", shown.stdout, re.M)
+    # The newest come first; then what Postfix was delivering when the link was lost.
+    assert sorted(subjects[:LOST]) == sorted(ORDERS)
+    assert all(subject.startswith("witness") for subject in subjects[LOST:])
+    assert "/opt/zimbra/store/0/7/msg/0/1-1.msg" in shown.stdout
+    assert f"\n{len(subjects)} mails " in shown.stdout
     assert not lab.exec(1, "ls", TREES, check=False).stdout
     lab.until("the examination's loop device is gone", lambda: command(*list_loops) == loops)
     assert any(side["split_brain"] for side in storages(lab, 1))
 
     answer = json.loads(recover(lab, 2, "--discard", NAMES[1], "--yes", "--json").stdout)
-    assert answer["result"] == "done" and answer["losses"]["mails"] == LOST
-    assert sorted(one["subject"] for one in answer["losses"]["list"]) == sorted(ORDERS)
+    assert answer["result"] == "done" and answer["losses"]["mails"] == len(subjects)
+    assert sorted(one["subject"] for one in answer["losses"]["list"]) == sorted(subjects)
     assert lab.exec(1, "cat", answer["losses"]["file"]).stdout.count("\tcustomer@got.com\t") == LOST
     assert lab.exec(1, "stat", "--format=%U %a", TREES).stdout == "root 700\n"
     until("both copies are one again", lambda: all(

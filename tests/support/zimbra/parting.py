@@ -161,10 +161,11 @@ class Parting:
         self.release("both", BOB)
         self.release("late", BOB)
         self.store("stored", BOB)
-        self.store("shared", ANN, BOB)
         self.store("compressed", ANN, body=LARGE)
         assert lab.shell(node, f"find /opt/zimbra/store -name '*.msg' -newer /opt/zimbra/redolog -exec "
                                f"gzip -cd {{}} + 2>/dev/null | grep 'X-Name: {self.name('compressed')}'")
+        # The newest mail is imported first. A power cut during that import would tear a compressed one.
+        self.store("shared", ANN, BOB)
         self.stranger_id = self._create_account(self.stranger)
         self.store("private", self.stranger)
         self.defer("lmtp", deferred=[ANN, BOB], held=[BOB])
