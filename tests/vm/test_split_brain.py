@@ -2,11 +2,13 @@
 """A split brain on real DRBD, made by a person who knows better, and healed by the command."""
 
 import json
+import re
 
 import pytest
 
 from support.lab.stage import audited, counted, reset
 from support.lab.watched import NAMES
+from support.vm.machines import SSH_LOGIN
 from support.waiting import until
 
 LOST = 7  # mails that only braavos has
@@ -59,6 +61,8 @@ def parted(built, request):
     """Two Primaries are what makes a split brain: the audit begins when it is made, the count of
     mails before."""
     reset(built, home=True)
+    for node in built.nodes:
+        built.exec(node, "sh", "-ec", SSH_LOGIN, timeout=180)
     with counted(built, request.node.name, built.MAILS_A_SECOND) as mail:
         part(built, request.param)
         mail.flows(60)
@@ -67,28 +71,30 @@ def parted(built, request):
 
 
 def recover(lab, node, *arguments):
-    return lab.zcsmgr(node, "recover-split-brain", "--discard", NAMES[1], *arguments, check=False)
+    return lab.zcsmgr(node, "recover-split-brain", "--discard", NAMES[1], *arguments, check=False,
+                      timeout=600)
 
 
-def test_the_mails_of_one_side_are_shown_and_then_discarded(parted):
+def test_the_mails_of_one_side_are_shown_saved_and_then_discarded(parted):
     lab, mail = parted
     suite = lab.pids(1, "master")
     for node in lab.nodes:
         assert "WHY_SPLIT_BRAIN" in lab.why(node)
-    # A slow machine knows its copy's generations only after a while, and says so.
-    shown = until("it is shown what would be lost", lambda: next(
-        (one for one in [recover(lab, 1)] if "Try again in a moment" not in one.stderr), None), 60, 1)
-    assert shown.returncode == 1 and "--yes" in shown.stderr
-    subjects = [line.strip() for line in shown.stdout.splitlines() if line.startswith("    ")][::2]
+    shown = recover(lab, 1)
+    assert shown.returncode == 1 and "--yes" in shown.stderr, shown
     # A journal that was not written back is read, too: nothing may be missing.
-    assert sorted(subjects[:LOST]) == sorted(f"order {number + 1}" for number in range(LOST)), shown
-    assert "journal" not in shown.stdout
+    orders = sorted(f"order {number + 1}" for number in range(LOST))
+    assert sorted(re.findall(r"^    (order \d+)$", shown.stdout, re.M)) == orders, shown
     assert "loop" not in lab.exec(2, "losetup", "--all").stdout
     assert "zcsmgr" not in lab.exec(2, "dmsetup", "ls").stdout
 
-    answer = recover(lab, 2, "--yes", "--json")
-    assert answer.returncode == 0, answer.stderr
-    assert json.loads(answer.stdout)["losses"]["list"][0]["subject"].startswith("order ")
+    result = recover(lab, 2, "--yes", "--json")
+    assert result.returncode == 0, result
+    answer = json.loads(result.stdout)
+    assert answer["losses"]["list"][0]["subject"].startswith("order ")
+    saved = lab.exec(1, "grep", "-rhoE", "order [0-9]+", answer["saved"] + "/files/opt/zimbra/store/0/7")
+    assert sorted(saved.stdout.splitlines()) == orders
+    lab.exec(1, "rm", "-r", answer["saved"])
     lab.wait_sync()
     assert recover(lab, 1, "--yes").returncode == 1
     mail.flows(60)
