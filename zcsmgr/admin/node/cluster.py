@@ -11,7 +11,8 @@ CONFIG = "/etc/zcsmgr/zcsmgr.conf"
 STATE = "/var/lib/zcsmgr/state"
 COMMAND_S = 3 * 3600.0  # The daemon has its own, shorter deadlines.
 SETTLE_S = 90.0
-NOT_YET = ("NOT_READY", "REFUSED_UNSETTLED", "REFUSED_DISCONNECTED", "REFUSED_BUSY", "FAILED_DELIVERY")
+NOT_YET = ("NOT_READY", "REFUSED_UNSETTLED", "REFUSED_PROBING", "REFUSED_IN_TRANSITION",
+           "REFUSED_DISCONNECTED", "REFUSED_BUSY", "FAILED_DELIVERY")
 
 
 def ask(host: Host, *arguments: str) -> Any:
