@@ -25,7 +25,7 @@ from base.host import Host
 from base.outcome import Failure, Refusal
 from base.units import MIB
 from node.cluster import Json
-from verbs.recovery import mail_file, places, redo_log
+from verbs.recovery import mail_file, places, redo_log, tree
 from verbs.recovery.comparison import is_same_mailbox
 from verbs.recovery.delivery import ByOwner, Copies, Saved, StaysAFile, Step, Store, headings
 from zimbra.zimbra import as_user
@@ -82,6 +82,12 @@ def _is_same_file(archive: str, path: str) -> bool:
     with suppress(FileNotFoundError):
         old, new = os.lstat(archive + path), os.lstat(path)
         return (old.st_size, old.st_mtime_ns) == (new.st_size, new.st_mtime_ns)
+    return False
+
+
+def _has_digest(path: str, digest: str) -> bool:
+    with suppress(*mail_file.UNREADABLE), mail_file.content(path) as chunks:
+        return redo_log.digest(b"".join(chunks)) == digest
     return False
 
 
@@ -153,6 +159,12 @@ class Mailboxes(Store):
             items[accounts[mailbox]].append(Item(int(number), int(change), volume, digest))
         return items
 
+    def _sync(self) -> None:
+        """Before a blob counts as a copy: Zimbra does not sync the end of a compressed one."""
+        volumes = {os.stat(path).st_dev: path for path in self._volumes.values() if os.path.isdir(path)}
+        for path in volumes.values():
+            tree.sync(self._host, path)
+
     def _blob(self, account: str, item: Item) -> str:
         directory = _mailbox_directory(self._volumes.get(item.volume, ""), self._by_account[account].number)
         return f"{directory}/msg/{item.number >> GROUP_BITS & GROUP_MASK}/{item.name}"
@@ -194,6 +206,7 @@ class Mailboxes(Store):
         recent = "" if since_s is None else f" OR date >= {since_s}"
         items = self._items({account: f"size IN ({', '.join({str(one.size) for one in mails})}){recent}"
                              for account, mails in wanted.items()})
+        self._sync()
         return {(account, identity) for account, mails in wanted.items() for _, _, identity in mail_file.find(
             (self._blob(account, item) for item in items[account]), headings(mails))}
 
@@ -252,8 +265,9 @@ class Mailboxes(Store):
             self._read_tables()
         items = self._items({account: f"blob_digest IN ({', '.join(digests)})"
                              for account, digests in by_account.items()})
+        self._sync()
         return {(account, item.digest) for account, found in items.items() for item in found
-                if os.path.exists(self._blob(account, item))}
+                if _has_digest(self._blob(account, item), item.digest)}
 
     def _import(self, batch: List[Upload]) -> Iterator[Step]:
         digests, errors = self._upload(batch)
