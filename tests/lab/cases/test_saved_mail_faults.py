@@ -24,7 +24,7 @@ def test_each_step_is_interrupted_while_the_service_runs(recovery, fault):
 @pytest.mark.parametrize("fault", FAULTS)
 def test_each_step_is_interrupted_with_a_staged_tree(recovery, fault):
     case = recovery("both_rolled_back", "cut")
-    node = case.kept if fault.endswith("power") else case.discarded
+    node = case.kept if fault == "kept_loses_power" else case.discarded
     case.interrupt(fault, node, SAVING + MOVING + DELIVERING)
     case.finish(node)
     case.check_outcome()
