@@ -124,6 +124,10 @@ class Recovery:
             if step in SAVING:
                 assert self.process.returncode != 0
                 lab.until(f"nothing was discarded after {step}", self.is_undecided, 120, 0.5)
+            elif fault == "kept_loses_power" and following:  # The next cut must hit the active node too.
+                lab.wait_sync(seconds=PATIENCE_S)
+                lab.wait_holder(seconds=PATIENCE_S)
+                lab.zcsmgr(self.kept, "move", "zimbra", NAMES[self.kept - 1], timeout=PATIENCE_S)
 
     # ---- what must hold -------------------------------------------------------------------
 
