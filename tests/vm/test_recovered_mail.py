@@ -90,15 +90,10 @@ class Case:
         (self.lab.crash if self.power_cut else self.lab.shut_down)(DISCARDED)
 
 
-def confirm_down(lab, node, *options):
-    """Confirms on the node that its peer is off, once `zcsmgr why` asks for that."""
-    lab.until(f"{NAMES[node - 1]} asks for a confirmation",
-              lambda: advice(lab, node, "zcsmgr confirm-down")[0], RECOVERY_S, 0.2)
-    lab.zcsmgr(node, "confirm-down", NAMES[2 - node], *options, "--yes", timeout=COMMAND_S)
-
-
 def accept_the_loss(case):
-    confirm_down(case.lab, KEPT, "--accept-loss")
+    case.lab.until("`why` asks for a confirmation",
+                   lambda: advice(case.lab, KEPT, "zcsmgr confirm-down")[0], RECOVERY_S, 0.2)
+    case.lab.zcsmgr(KEPT, "confirm-down", NAMES[DISCARDED - 1], "--accept-loss", "--yes", timeout=COMMAND_S)
     case.lab.wait_active(KEPT, seconds=RECOVERY_S)
     case.fill_kept_replica()
 
@@ -116,10 +111,9 @@ def snapshot(lab, node):
 
 
 def partition(case):
-    """On each side, an operator confirms that the peer is off. Both nodes then serve."""
+    """The active node continues alone, and an operator starts the standby too. Both nodes then serve."""
     lab = case.lab
     lab.cut()
-    confirm_down(lab, DISCARDED)
     accept_the_loss(case)
     case.fill_discarded_replica()
     case.switch_off_discarded_node()
