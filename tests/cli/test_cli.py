@@ -302,7 +302,8 @@ def test_a_verb_takes_exactly_the_options_in_its_help():
     for verb in set(VERBS) - own_parser:
         listed = set(re.findall(r"^  (?:-h, )?--([a-z-]+) ?", run(verb, "--help").stdout, re.M))
         taken = {option for option, verbs in rows if verbs == "NULL" or f'"{verb}"' in verbs}
-        assert taken - {"version", "seen"} == listed - {"apply", "dry-run"}, verb  # --apply runs the setup program
+        # --apply runs the setup program.
+        assert taken - {"version", "seen"} == listed - {"apply", "dry-run"}, verb
 
 
 @pytest.mark.parametrize("verb", VERBS)
