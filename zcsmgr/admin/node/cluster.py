@@ -21,15 +21,21 @@ def ask(host: Host, *arguments: str) -> Any:
     return result.parsed(Failure(f"{host.name}: `zcsmgr {arguments[0]}` failed: {result.message}"))
 
 
-def command(host: Host, *arguments: str) -> None:
-    """Runs a verb that must succeed. Waits for a daemon that has only just started."""
+def ask_settled(host: Host, *arguments: str, wait_s: float = SETTLE_S) -> Json:
+    """As ask(), but waits for a daemon that has only just started."""
     answer: Json = {}
 
     def is_answered() -> bool:
         answer.update(ask(host, *arguments))
         return answer.get("code") not in NOT_YET
 
-    wait_until(is_answered, SETTLE_S)
+    wait_until(is_answered, wait_s)
+    return answer
+
+
+def command(host: Host, *arguments: str) -> None:
+    """Runs a verb that must succeed."""
+    answer = ask_settled(host, *arguments)
     if answer["result"] != "done":
         raise Failure(f"`zcsmgr {' '.join(arguments)}` failed: {answer['text']}")
 

@@ -7,7 +7,7 @@ from xml.etree import ElementTree
 from base.host import Host
 from base.outcome import Refusal
 from base.units import KIB, round_up
-from node import cluster, query
+from node import cluster, disks, query
 
 PEER_SLOTS = 2  # for DRBD 9: one is spare, since more slots need new metadata
 BYTES_PER_BITMAP_BYTE = 8 * 4 * KIB
@@ -60,6 +60,11 @@ class State(NamedTuple):
     @property
     def is_synced(self) -> bool:
         return self.is_connected and self.disk == self.peer_disk == "UpToDate"
+
+
+def is_device_of(host: Host, device: str, volume: Volume) -> bool:
+    """By its name, or by a link such as those in /dev/drbd/by-res."""
+    return device == volume.device or disks.number(host, device) == f"147:{volume.minor}"
 
 
 def module_version(host: Host) -> str:

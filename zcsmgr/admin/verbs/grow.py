@@ -66,8 +66,7 @@ def _find_filesystem(here: Host, service: cluster.Json, directory: str) -> Tuple
                for volume in drbd.section(here, resource, here.uname).volumes]
     found = {mount["directory"]: (mount, volume) for mount in cluster.resources([service], "filesystem")
              for volume in volumes if mount["fstype"] in filesystems.KINDS and
-             (mount["device"] == volume.device
-              or disks.number(here, mount["device"]) == f"147:{volume.minor}")}
+             drbd.is_device_of(here, mount["device"], volume)}
     if not found:
         raise Refusal(f"{service['name']} has no ext4 or XFS file system directly on DRBD. Grow its storage "
                       "with `lvextend`, `drbdadm resize` and the file system's own tool", "UNKNOWN_RESOURCE")

@@ -11,10 +11,11 @@ have used the same new names, but everything older than a shared file precedes t
 import heapq
 import os
 import stat
-from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Sequence, Set, Tuple, TypeVar
+from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from base.units import KIB, MIB
 from verbs.recovery import places
+from verbs.recovery.batches import batches
 
 IN_FLIGHT_NS = 600 * 10**9  # how long data may take to reach the disk, or a mail to be received
 DIRECTORY_BATCH, FILE_BATCH = 500, 5000
@@ -22,7 +23,6 @@ FIRST_PROBE = 4  # files of a mail directory that are examined at first
 READ_BYTES = 64 * MIB  # A larger file is saved without being read; also the size of a batch.
 DIRECTORY_BYTES = 4 * KIB
 
-T = TypeVar("T")
 # Calls an operation of worker.py on the discarded and on the kept side, each with a list of paths.
 Ask = Callable[[str, List[str], List[str]], Tuple[Any, Any]]
 
@@ -45,10 +45,6 @@ class Stamp(NamedTuple):
 class Directory(NamedTuple):
     path: str
     kept: Optional[Stamp]  # None if the kept replica has no such directory
-
-
-def batches(items: Sequence[T], size: int) -> Iterator[List[T]]:
-    return (list(items[start:start + size]) for start in range(0, len(items), size))
 
 
 def _stamp(values: Optional[List[int]]) -> Optional[Stamp]:
@@ -232,18 +228,12 @@ class Comparison:
         return True
 
     def _compare_contents(self, files: List[Tuple[str, Stamp]]) -> None:
-        groups: List[Dict[str, Stamp]] = [{}]
-        size = 0
         for path, stamp in files:
             if stamp.size > READ_BYTES:
                 self._add(path, stamp)
-                continue
-            if size + stamp.size > READ_BYTES or len(groups[-1]) == FILE_BATCH:
-                groups.append({})
-                size = 0
-            groups[-1][path] = stamp
-            size += stamp.size
-        for group in groups:
+        readable = (file for file in files if file[1].size <= READ_BYTES)
+        for batch in batches(readable, FILE_BATCH, READ_BYTES, lambda file: file[1].size):
+            group = dict(batch)
             for path, ours, kept in zip(group, *self._ask("digests", list(group), list(group))):
                 if ours != kept:
                     self._add(path, group[path])

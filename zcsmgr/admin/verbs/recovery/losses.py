@@ -6,8 +6,9 @@ from typing import Any, Dict, Iterable, List, NamedTuple, Optional
 from base.console import Console
 from base.units import format_size
 from verbs.recovery import header
+from verbs.recovery.batches import batches
 from verbs.recovery.channel import Worker
-from verbs.recovery.comparison import IN_FLIGHT_NS, Comparison, batches
+from verbs.recovery.comparison import IN_FLIGHT_NS, Comparison
 from verbs.recovery.worker import OTHER, QUEUED, UNREADABLE
 
 SHOWN, REPORTED = 20, 200  # mails on the screen, and in JSON

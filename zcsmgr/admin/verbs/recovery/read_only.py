@@ -20,7 +20,7 @@ from base.changes import SLOW_COMMAND_S
 from base.host import Host
 from base.outcome import Failure
 from base.units import GIB
-from node import cluster, disks, drbd
+from node import cluster, drbd
 
 ROOT = "/run/zcsmgr-replica"
 LOOP_TRIES = 16
@@ -50,7 +50,7 @@ def on_replica(host: Host, node: str, name: str) -> List[FileSystem]:
     volumes = [volume for resource in cluster.drbd_resources([service])
                for volume in drbd.section(host, resource, host.uname).volumes]
     found = [(volume, one) for one in cluster.resources([service], "filesystem") for volume in volumes
-             if one["device"] == volume.device or disks.number(host, one["device"]) == f"147:{volume.minor}"]
+             if drbd.is_device_of(host, one["device"], volume)]
     for volume in set(volumes) - {volume for volume, _ in found}:
         raise Failure(f"{name} has no file system directly on {volume.device}. Copy the disk {volume.disk} "
                       "of the node to be discarded instead")

@@ -17,7 +17,7 @@ from typing import Any, List, Optional, Tuple
 from base import outcome, ssh
 from base.console import Console
 from base.estimate import Estimate
-from base.host import Host, absolute, wait_until
+from base.host import Host, absolute
 from base.outcome import Failure, Interrupted, Refusal, UsageError
 from base.units import KIB, format_size
 from node import cluster, daemon
@@ -66,16 +66,10 @@ class Recovery:
         self._record = f"{tree.STAGING}/{self._name}/.recovery.json"
 
     def _ask_daemon(self, *more: str) -> Json:
-        answer: Json = {}
         timeout = ["--timeout", str(self._options.timeout)] if self._options.timeout else []
-
-        def is_answered() -> bool:
-            answer.update(cluster.ask(self._here, "recover-split-brain", self._name, "--discard", self._lost,
-                                      "--without-saving", *timeout, *more))
-            return answer["code"] not in cluster.NOT_YET
-
-        wait_until(is_answered, self._options.timeout or cluster.SETTLE_S)
-        return answer
+        return cluster.ask_settled(self._here, "recover-split-brain", self._name, "--discard", self._lost,
+                                   "--without-saving", *timeout, *more,
+                                   wait_s=self._options.timeout or cluster.SETTLE_S)
 
     def _confirm(self) -> None:
         """The administrator must type words, so that a key pressed by mistake discards nothing."""

@@ -17,7 +17,7 @@ import shutil
 import tarfile
 import time
 from contextlib import suppress
-from typing import Callable, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple, TypeVar
+from typing import Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from base import agent
 from base.changes import SLOW_COMMAND_S
@@ -26,6 +26,7 @@ from base.outcome import Failure, Refusal
 from base.units import MIB
 from node.cluster import Json
 from verbs.recovery import mail_file, places, redo_log, tree
+from verbs.recovery.batches import batches
 from verbs.recovery.comparison import is_same_mailbox
 from verbs.recovery.delivery import ByOwner, Copies, Saved, StaysAFile, Step, Store, headings
 from zimbra.zimbra import as_user
@@ -37,7 +38,6 @@ BATCH_BYTES, BATCH_TARS = 64 * MIB, 40  # for one zmmailbox, whose start takes s
 STALL_S, POLL_S = 120, 5  # for an import that mailboxd continues alone
 UNREAD = 0o400  # as the mode of an entry
 ACCOUNT_ID = r"[0-9A-Za-z][\w.-]*"
-T = TypeVar("T")
 
 
 class Mailbox(NamedTuple):
@@ -99,19 +99,6 @@ def _received_time(saved: Saved) -> int:
             if 0 < seconds < 1 << 31:
                 return seconds
     return int(os.lstat(saved.source).st_mtime)
-
-
-def _split(items: Iterable[T], size_of: Callable[[T], int], most_bytes: int, most: int) -> Iterator[List[T]]:
-    part: List[T] = []
-    size = 0
-    for item in items:
-        if part and (size + size_of(item) > most_bytes or len(part) == most):
-            yield part
-            part, size = [], 0
-        part.append(item)
-        size += size_of(item)
-    if part:
-        yield part
 
 
 class Mailboxes(Store):
@@ -288,8 +275,8 @@ class Mailboxes(Store):
 
     def deliver(self, mails: ByOwner) -> Iterator[Step]:
         uploads = (Upload(account, part) for account, owned in mails.items()
-                   for part in _split(owned, lambda saved: saved.size, TAR_BYTES, TAR_MAILS))
-        for batch in _split(uploads, lambda upload: upload.size, BATCH_BYTES, BATCH_TARS):
+                   for part in batches(owned, TAR_MAILS, TAR_BYTES, lambda saved: saved.size))
+        for batch in batches(uploads, BATCH_TARS, BATCH_BYTES, lambda upload: upload.size):
             shutil.rmtree(self._work, ignore_errors=True)
             try:
                 yield from self._import(batch)
