@@ -7,9 +7,9 @@ import re
 
 import pytest
 
-from support.lab.cluster import write
-from support.manual.reader import Installed, printed
-from support.zimbra.snapshot_cluster import ACTIVE, STANDBY, SnapshotCluster, snapshot_cluster
+from support.manual.backup_pair import BackupPair
+from support.manual.reader import printed
+from support.zimbra.snapshot_cluster import ACTIVE, STANDBY, snapshot_cluster
 from support.zimbra.zimbra_clients import PASSWORD, delete_mail, deliver, read_folders
 
 ANN, BOB, EVE = "ann@got.com", "bob@got.com", "eve@got.com"
@@ -17,14 +17,7 @@ LARGE = "A line of a mail that is large enough to be compressed.\r\n" * 100
 MAILS = {"first": "Hello", "large": LARGE, "third": "Hello", "last": "Hello"}
 
 
-class Pair(Installed, SnapshotCluster):
-    def search_path(self):
-        return f"/run/lab/lvm:{super().search_path()}"
-
-    def _write_node(self, node):
-        super()._write_node(node)
-        write(self.node_path(node, "etc", "upper", "shadow"), "root:*:::::::\nzimbra:!:::::::\n", 0o600)  # su
-
+class Pair(BackupPair):
     def type(self, node, line, answer="", **options):
         """With the repositories' variables. A server that the line leaves running keeps its output."""
         variables = (f"export RESTIC_REPOSITORY={self.path('restic')} RESTIC_PASSWORD=secret "

@@ -7,8 +7,9 @@ import re
 import pytest
 
 from support.lab.cluster import PACKAGES, VIP, read, write
-from support.manual.reader import Installed, printed
-from support.zimbra.snapshot_cluster import ACTIVE, PATIENCE_S, STANDBY, SnapshotCluster, snapshot_cluster
+from support.manual.backup_pair import BackupPair
+from support.manual.reader import printed
+from support.zimbra.snapshot_cluster import ACTIVE, PATIENCE_S, STANDBY, snapshot_cluster
 
 RESTIC = "export RESTIC_REPOSITORY=/srv/restic RESTIC_PASSWORD=secret\n"
 MAKE_PATCH = r"""set -e; mkdir -p patch fix/DEBIAN fix/opt/zimbra; touch fix/opt/zimbra/patched
@@ -16,13 +17,9 @@ MAKE_PATCH = r"""set -e; mkdir -p patch fix/DEBIAN fix/opt/zimbra; touch fix/opt
     dpkg-deb --build fix patch"""
 
 
-class Pair(Installed, SnapshotCluster):
-    def search_path(self):
-        return f"/run/lab/lvm:{super().search_path()}"
-
+class Pair(BackupPair):
     def _write_node(self, node):
         super()._write_node(node)
-        write(self.node_path(node, "etc", "upper", "shadow"), "root:*:::::::\nzimbra:!:::::::\n", 0o600)  # su
         layers = self.node_path(node, "usr-layers")
         write(layers, f"{read(layers)}:{PACKAGES}/wan/usr")  # for `host`
         for name in "password", "test-password":
