@@ -38,8 +38,7 @@ def _lab():
         for name, body in MAILS.items():
             for user in ANN, BOB, EVE:
                 assert deliver(lab, f"{name} of {user}", user, body=body) == 250
-        lab.as_zimbra(ACTIVE, "zmvolume -e -id 1 -c false")  # A backup refuses a volume that compresses.
-        lab.zcsmgr(ACTIVE, "check", check=False, timeout=300)
+        assert "compresses mail" in lab.zcsmgr(ACTIVE, "check", check=False, timeout=300).stdout
         lab.enter(STANDBY, "install /usr/share/doc/zcsmgr/examples/backup /etc/zcsmgr/backup")
         lab.type(STANDBY, "restic init && borg init --encryption repokey")
         for program in "restic", "borg":

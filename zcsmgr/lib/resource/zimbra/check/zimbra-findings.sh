@@ -78,7 +78,7 @@ list_mariadb_data() {
 			next
 		}
 		$column["type"] == 1 && $column["compress_blobs"] == 1 {
-			print "error", "durability", "Volume " $column["name"] " compresses mail, which Zimbra does not" \
+			print "compresses", "-", "Volume " $column["name"] " compresses mail, which Zimbra does not" \
 				" sync completely, so a failover loses acknowledged mail. As the Zimbra user, run" \
 				" `zmvolume -e -id " $column["id"] " -c false`"
 		}

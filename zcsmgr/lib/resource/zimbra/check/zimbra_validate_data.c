@@ -199,6 +199,9 @@ static void take_line(struct survey *survey, char *line)
 			driver_report_risk(survey->report, level, risk_find(about), "%s", line);
 	if (strcmp(kind, "unsynced") == 0)
 		report_unsynced(survey, line);
+	if (strcmp(kind, "compresses") == 0)
+		driver_report_cause(survey->report, FINDING_ERROR, RISK_DURABILITY, "compresses",
+				    "%s", line);
 	if (strcmp(kind, "networks") == 0)
 		zimbra_networks_validate(survey->context->service, line, survey->report);
 	if (strcmp(kind, "objects") == 0)
