@@ -51,7 +51,7 @@ class Node(FakeServer):
         self.status["config"]["path"] = str(self.config)
         for name in "dev", "lib", "peer", "empty", "tools":
             (folder / name).mkdir()
-        for name in "dev/null", "dev/urandom", "dev/kmsg", "zcsmgr.conf", "peer/disk":
+        for name in "dev/null", "dev/urandom", "dev/kmsg", "zcsmgr.conf", "lib/disk", "peer/disk":
             (folder / name).touch(0o600)
         for name, text in ("ssh", SSH.format(folder=folder)), ("corosync-cmapctl", NODELIST):
             script(folder / "tools" / name, text)
@@ -275,6 +275,26 @@ def test_a_repair_is_not_done_while_blocks_are_marked(node):
     verify(5, *REPAIR, "--timeout", "1")
 
 
+def test_a_verification_saves_both_versions_because_any_resync_overwrites_one(node):
+    node.has(volume({"differ": [(7, 1)]}))
+    (node.folder / "lib/disk").write_bytes(bytes(7 * 4096) + b"rotten")
+    node.write_on_standby(7, b"one mail")
+    text = verify(1)["text"]
+    for name, data in ("astapor", b"rotten"), ("braavos", b"one mail"):
+        path, = node.folder.glob(f"lib/zcsmgr-verify/saved/*-found-{name}.tar")
+        with tarfile.open(path) as archive:
+            assert archive.extractfile(f"r0/0/{7 * 4096}").read() == data.ljust(4096, b"\0")
+        assert path.name in text
+
+
+def test_a_verification_says_which_version_it_cannot_save(node):
+    node.has(volume(FLIPPED))
+    script(node.folder / "tools/ssh", "echo 'Permission denied' >&2; exit 255")
+    answer = verify(1)
+    assert answer["code"] == "REPLICAS_DIFFER"
+    assert "astapor are saved" in answer["text"] and "braavos are NOT saved" in answer["text"]
+
+
 @BOTH_VERSIONS
 @pytest.mark.parametrize("verified_on", ["lib", "peer"])
 def test_a_repair_first_saves_the_blocks_of_the_standby(node, version, verified_on):
@@ -350,6 +370,7 @@ def test_a_repair_that_cannot_save_overwrites_only_with_an_option(node, arrange,
     marks = node.drbd("volumes")[0]["marks"]
     answer = verify(1, *REPAIR)
     assert answer["code"] == "CANNOT_SAVE" and text in answer["text"] and "--without-saving" in answer["text"]
-    assert node.drbd("volumes")[0]["marks"] == marks and not list(node.folder.glob("lib/*/saved/*"))
+    assert node.drbd("volumes")[0]["marks"] == marks
+    assert all("-found-" in path.name for path in node.folder.glob("lib/*/saved/*"))
     (node.folder / "peer/disk").touch()
     assert "saved" not in verify(0, *REPAIR, "--without-saving")

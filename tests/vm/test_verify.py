@@ -35,6 +35,11 @@ def read_blocks(lab, node):
     return lab.exec(node, "sh", "-c", "\n".join(commands)).stdout
 
 
+def read_saved(lab, node, path):
+    commands = [f"tar -xOf {path} optzimbra/0/{block * 4096} | md5sum" for block in BLOCKS]
+    return lab.exec(node, "sh", "-c", "\n".join(commands)).stdout
+
+
 def is_verifying(lab, node):
     return "replication:Verify" in lab.exec(node, "drbdsetup", "events2", "--now").stdout
 
@@ -58,8 +63,13 @@ def test_flipped_blocks_are_found_and_repaired(lab, mail, active, passive):
     for block in BLOCKS:
         lab.exec(active, "dd", "if=/dev/urandom", f"of={DISK}", "bs=4k", f"seek={block}", "count=1",
                  "oflag=direct")
+    for node in lab.nodes:
+        lab.exec(node, "sh", "-ec", SSH_LOGIN, timeout=180)
+    bad = read_blocks(lab, active)
     code, answer = verify(lab, active)
     assert (code, answer["code"]) == (1, "REPLICAS_DIFFER")
+    assert [read_saved(lab, active, f"/var/lib/zcsmgr-verify/saved/*-found-{NAMES[node - 1]}.tar")
+            for node in (active, passive)] == [bad, good]
     assert answer["volumes"][0]["ranges"] == [{"offset": block * 4096, "bytes": 4096} for block in BLOCKS]
     assert lab.news(passive, "TAKEOVER_IN_DOUBT")
     metrics = lab.exec(active, "runuser", "-u", "nobody", "-g", "zcsview", "/usr/sbin/zcsmgr", "metrics")
@@ -71,13 +81,9 @@ def test_flipped_blocks_are_found_and_repaired(lab, mail, active, passive):
     # On a busy host, the backlog of the move makes health checks time out.
     lab.until("the service is healthy", lambda: lab.service(passive)["users"]["state"] == "served", 60)
     servers = lab.suite(passive)
-    bad = read_blocks(lab, active)
-    for node in lab.nodes:
-        lab.exec(node, "sh", "-ec", SSH_LOGIN, timeout=180)
     code, answer = verify(lab, passive, "--repair", "--from", NAMES[passive - 1], "--yes")
     assert code == 0
-    saved = [f"tar -xOf {answer['saved']} optzimbra/0/{block * 4096} | md5sum" for block in BLOCKS]
-    assert lab.exec(passive, "sh", "-c", "\n".join(saved)).stdout == bad
+    assert read_saved(lab, passive, answer["saved"]) == bad
     assert [read_blocks(lab, node) for node in lab.nodes] == [good, good]
     assert not any(lab.is_told(node, WARNING) for node in lab.nodes)
     assert lab.service(active)["verification"]["result"] == "resynced"

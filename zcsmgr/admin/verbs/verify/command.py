@@ -2,7 +2,7 @@
 """The options of `zcsmgr verify`, and its work for each service."""
 import argparse
 import time
-from typing import List
+from typing import List, Optional
 
 from base import ssh
 from base.console import Console
@@ -70,7 +70,8 @@ def report(console: Console, service: str, found: Comparison) -> None:
         console.line(f"  DRBD skipped {format_size(found.skipped_bytes)} because of concurrent writes")
 
 
-def verify(host: Host, console: Console, service: Json, status: Json, deadline: float) -> str:
+def verify(host: Host, console: Console, service: Json, status: Json, deadline: float,
+           login: Optional[str]) -> str:
     name = service["name"]
     differing = skipped = 0
     comparisons = []
@@ -87,13 +88,15 @@ def verify(host: Host, console: Console, service: Json, status: Json, deadline: 
     saving.write_list(host, name, comparisons)
     record.update(host, name, unfinished=None)
     if differing:
-        raise Different(f"{name}: the replicas differ. Decide which node has the good data, and run "
-                        f"`zcsmgr verify {name} --repair --from NODE` there")
+        saved = saving.save_each_replica(host, console, service, comparisons, login)
+        raise Different(f"{name}: the replicas differ.\n{saved}\nDecide which node has the good data, and "
+                        f"run `zcsmgr verify {name} --repair --from NODE` there")
     remark = f", apart from {format_size(skipped)} that could not be compared" if skipped else ""
     return f"{name}: the replicas are equal{remark}."
 
 
-def verify_all(host: Host, console: Console, services: List[Json], status: Json, deadline: float) -> str:
+def verify_all(host: Host, console: Console, services: List[Json], status: Json, deadline: float,
+               login: Optional[str]) -> str:
     """A service that fails does not keep the others from being verified."""
     here = status["node"]
     texts: List[str] = []
@@ -101,7 +104,7 @@ def verify_all(host: Host, console: Console, services: List[Json], status: Json,
     for service in services:
         try:
             with record.locked():
-                texts.append(verify(host, console, service, status, deadline))
+                texts.append(verify(host, console, service, status, deadline, login))
         except Interrupted:
             failures.append(Interrupted("the verification was interrupted. Repeat the command to start over"))
         except Failure as failure:
@@ -118,13 +121,13 @@ def verify_all(host: Host, console: Console, services: List[Json], status: Json,
 def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     if options.repair != (options.source is not None):
         raise UsageError("a repair needs both --repair and --from NODE, the node with the good data")
-    if (options.login or options.without_saving) and not options.repair:
-        raise UsageError("--login and --without-saving are for --repair")
+    if options.without_saving and not options.repair:
+        raise UsageError("--without-saving is for --repair")
     deadline = time.monotonic() + (options.timeout or LONG_S)
     status = cluster.status(host)
     services = choose_services(options, host, status)
     if not options.repair:
-        return verify_all(host, console, services, status, deadline)
+        return verify_all(host, console, services, status, deadline, options.login)
     with record.locked():
         text = repair(host, console, services[0], options, status["config"]["path"], deadline)
     publish(host, console, services[0]["name"], status)

@@ -15,7 +15,7 @@ from base.outcome import Failure, Refusal, Timeout
 from base.units import format_size
 from node import cluster
 from verbs.verify import record, volumes
-from verbs.verify.saving import Saver
+from verbs.verify.saving import Saver, refusing
 from verbs.verify.volumes import Volume
 
 RECONNECT_S = 120.0
@@ -109,12 +109,14 @@ def repair(host: Host, console: Console, service: cluster.Json, options: argpars
     marked = [volume for group in groups for volume in group if volume.state.out_of_sync]
     size = format_size(sum(volume.state.out_of_sync for volume in marked))
     target = next(node for node in service["nodes"] if node != source)
-    saver = None if options.without_saving else Saver(host, console, name, marked, target, options.login)
+    with refusing():
+        saver = None if options.without_saving else Saver(host, console, name, marked, target, options.login)
     saving = "The blocks that differ are saved first" if saver else "This cannot be undone"
     console.paragraph(f"{name}: {size} on {target} will be overwritten with the data of {source}. {saving}. "
                       "The service keeps running, but cannot fail over during the resync.")
     console.confirm(f"Overwrite these blocks on {target}?", options.yes)
-    saved = saver.save() if saver else ""
+    with refusing():
+        saved = saver.save("repair") if saver else ""
     if saved:
         console.details["saved"] = saved
         console.line(f"{name}: saved the blocks of {target} in {saved}")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Saves the standby's blocks that a repair overwrites, in case the standby had the good data.
+"""Saves the marked blocks of a replica before a resync overwrites them, in case they were the good ones.
 
 DRBD reports how many blocks are marked, but not which. So each verification lists the blocks that it has not
 found equal. Another marked block was equal then, and has had the same writes on both nodes since. The list
@@ -12,15 +12,15 @@ import os
 import shutil
 import tarfile
 import time
-from contextlib import suppress
-from typing import List, NamedTuple, Optional, Tuple
+from contextlib import contextmanager, suppress
+from typing import Iterator, List, NamedTuple, Optional, Tuple
 
 from base import agent
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure, Interrupted, Refusal
 from base.units import MIB, format_size
-from node import drbd, peers
+from node import cluster, drbd, peers
 from node.cluster import Json
 from verbs.verify import record
 from verbs.verify.compare import Comparison
@@ -62,28 +62,31 @@ def _newest_list(hosts: List[Host], service: str) -> Json:
     return host.read_object(_list_path(service)) if is_valid else {}
 
 
-def _refusal(reason: str) -> Refusal:
-    return Refusal(f"the standby's blocks cannot be saved: {reason}. Nothing was changed. To overwrite them "
-                   "anyway, add --without-saving", "CANNOT_SAVE")
+@contextmanager
+def refusing() -> Iterator[None]:
+    """Turns a failure to save into the refusal of a repair."""
+    try:
+        yield
+    except Interrupted:
+        raise
+    except (Failure, OSError) as failure:
+        raise Refusal(f"the standby's blocks cannot be saved: {failure}. Nothing was changed. To overwrite "
+                      "them anyway, add --without-saving", "CANNOT_SAVE") from None
 
 
 class Saver:
-    """Refuses as early as it can, so that the administrator is not asked in vain."""
+    """Fails as early as it can, so that the administrator is not asked in vain."""
 
-    def __init__(self, host: Host, console: Console, service: str, marked: List[Volume], target: str,
+    def __init__(self, host: Host, console: Console, service: str, marked: List[Volume], node: str,
                  login: Optional[str]) -> None:
-        self._console, self._service = console, service
-        self._parts: List[Part] = []
-        try:
-            self._peer = peers.connect(console, host, target, login or "")
-            listed = _newest_list([host, self._peer], service)
-            for volume in marked:
-                self._parts += self._find_parts(volume, listed.get(volume.name, {}))
-            self._require_room()
-        except Interrupted:
-            raise
-        except Failure as failure:
-            raise _refusal(str(failure)) from None
+        """node: whose blocks are saved."""
+        self._console, self._service, self._node = console, service, node
+        is_here = node == cluster.status(host)["node"]
+        self._source = host if is_here else peers.connect(console, host, node, login or "")
+        listed = _newest_list([host, self._source], service)
+        self._parts = [part for volume in marked
+                       for part in self._find_parts(volume, listed.get(volume.name, {}))]
+        self._require_room()
 
     def _find_parts(self, volume: Volume, listed: Json) -> List[Part]:
         if volume.state.out_of_sync > listed.get("marked_bytes", 0):
@@ -92,7 +95,7 @@ class Saver:
         if not listed["is_complete"]:
             raise Failure(f"the verification could not list all differing blocks of {volume.name}. Its limit "
                           f"is {format_size(KEPT_BLOCKS * BLOCK_BYTES)}")
-        disk, = (one.disk for one in drbd.section(self._peer, volume.resource, self._peer.uname).volumes
+        disk, = (one.disk for one in drbd.section(self._source, volume.resource, self._source.uname).volumes
                  if one.number == volume.number)
         return [Part(f"{volume.name}/{first * BLOCK_BYTES}", disk, range(first, stop)[:MEMBER_BLOCKS])
                 for start, stop in listed["ranges"] for first in range(start, stop, MEMBER_BLOCKS)]
@@ -105,7 +108,7 @@ class Saver:
 
     def _read(self, part: Part) -> bytes:
         size = len(part.blocks) * BLOCK_BYTES
-        data, = self._peer.call("read_blocks", part.disk, [part.blocks.start * BLOCK_BYTES], size)
+        data, = self._source.call("read_blocks", part.disk, [part.blocks.start * BLOCK_BYTES], size)
         return bytes.fromhex(data).ljust(size, b"\0")
 
     def _write(self, path: str) -> None:
@@ -119,11 +122,11 @@ class Saver:
             file.flush()
             os.fsync(file.fileno())
 
-    def save(self) -> str:
+    def save(self, occasion: str) -> str:
         """Returns the path of the synced file, or an empty string if all marked blocks are equal."""
         if not self._parts:
             return ""
-        path = f"{DIRECTORY}/{self._service}-{time.strftime('%Y%m%d-%H%M%S')}-{self._peer.name}.tar"
+        path = f"{DIRECTORY}/{self._service}-{time.strftime('%Y%m%d-%H%M%S')}-{occasion}-{self._node}.tar"
         new = f"{DIRECTORY}/.new"
         try:
             os.makedirs(DIRECTORY, 0o700, exist_ok=True)
@@ -132,11 +135,24 @@ class Saver:
             os.link(new, path)  # Unlike a rename, this cannot replace the file of an earlier attempt.
             for directory in DIRECTORY, record.DIRECTORY:
                 agent.sync_directory(directory)
-        except Interrupted:
-            raise
-        except (Failure, OSError) as failure:
-            raise _refusal(str(failure)) from None
         finally:
             with suppress(OSError):
                 os.unlink(new)
         return path
+
+
+def save_each_replica(host: Host, console: Console, service: Json, comparisons: List[Comparison],
+                      login: Optional[str]) -> str:
+    """DRBD resyncs the marked blocks at the next reconnection, in either direction and without asking.
+    Returns what the administrator must know."""
+    marked = [found.volume for found in comparisons if found.volume.state.out_of_sync]
+    texts = []
+    for node in service["nodes"]:
+        try:
+            path = Saver(host, console, service["name"], marked, node, login).save("found")
+            texts.append(f"The blocks of {node} are saved in {path}.")
+        except Interrupted:
+            raise
+        except (Failure, OSError) as failure:
+            texts.append(f"The blocks of {node} are NOT saved, and any resync can overwrite them: {failure}.")
+    return "\n".join(texts)
