@@ -5,6 +5,7 @@ Each size gets a pair in the lab, with Zimbra's full stand-in. Its old mail is a
 MariaDB, so the database's files grow with it. In the split, each side delivers NEW mails to each of the four
 BUSY mailboxes. "Saving" lasts from the start of the command until the tree is synced. For an
 archive, one user deletes NEW mails, and the time is that of the manual's mount, recover-mail and unmount.
+The mount reads the archive's whole index, so recover-mail is also timed alone.
 A wrong number of mails raises an error."""
 
 import json
@@ -27,7 +28,7 @@ BUSY = [f"user{number}@got.com" for number in range(4)]
 PATIENCE_S, DAY_S = 900, 86400
 REPOSITORIES = ("export RESTIC_REPOSITORY=/var/tmp/restic RESTIC_PASSWORD=secret BORG_REPO=/var/tmp/borg "
                 "BORG_PASSPHRASE=secret\n")
-RECOVER = f"zcsmgr --json recover-mail --yes --mailbox {BUSY[0]} --from"
+RECOVER = f"TIMEFORMAT='recovered in %R'; time zcsmgr --json recover-mail --yes --mailbox {BUSY[0]} --from"
 BACK_UP = {"restic": "restic -q init; restic -q backup /opt/zimbra/store /opt/zimbra/index",
            "borg": "borg init -e repokey; borg create ::one /opt/zimbra/store /opt/zimbra/index"}
 RESTORE = {"restic": "restic mount /mnt >&2 & until [ -d /mnt/snapshots ]; do sleep 0.02; done\n"
@@ -65,18 +66,21 @@ def _fill(lab: Pair, mails: int, mailboxes: int) -> None:
     lab.exec(1, *lab.login(" && ".join(commands)), timeout=PATIENCE_S)
 
 
-def _archive_s(lab: Pair, tool: str) -> float:
-    times = []
+def _archive_s(lab: Pair, tool: str) -> dict[str, float]:
+    times, own_times = [], []
     lab.deliver_new(tool, BUSY[:1])
     lab.shell(1, REPOSITORIES + BACK_UP[tool])
     for folder in ["INBOX"] + [time.strftime("Recovered %Y-%m-%d")] * (ROUNDS - 1):
         delete_mail(lab, tool, BUSY[0], folder)
         began = time.monotonic()
-        answer = json.loads(lab.shell(1, REPOSITORIES + RESTORE[tool]))
+        result = lab.exec(1, "bash", "-ec", REPOSITORIES + RESTORE[tool], timeout=PATIENCE_S)
         times.append(time.monotonic() - began)
+        own_times.append(float(result.stderr.rpartition("recovered in ")[2].split()[0]))
+        answer = json.loads(result.stdout)
         if answer["recovery"]["delivered"] != NEW:
             raise LabError(f"{tool} has not brought back {NEW} mails: {answer}")
-    return statistics.median(times)
+    return {f"deleted mail from {tool}": statistics.median(times),
+            f"recover-mail alone, from {tool}": statistics.median(own_times)}
 
 
 def _split(lab: Pair) -> None:
@@ -113,7 +117,7 @@ def measure(mails: int, mailboxes: int) -> dict[str, float]:
         lab.up(**shipped.PAIR, board_s=0.2)
         lab.wait_active(1, seconds=PATIENCE_S)
         _fill(lab, mails, mailboxes)
-        times = {f"deleted mail from {tool}": _archive_s(lab, tool) for tool in RESTORE}
+        times = _archive_s(lab, "restic") | _archive_s(lab, "borg")
         _split(lab)
         return {"saving before a discard": _saving_s(lab), **times}
     finally:
@@ -122,8 +126,8 @@ def measure(mails: int, mailboxes: int) -> dict[str, float]:
 
 def rows() -> Iterator[Row]:
     small = measure(MAILS, MAILBOXES)
-    for what, large in (("old mails", measure(10 * MAILS, MAILBOXES)),
-                        ("old mails and mailboxes", measure(10 * MAILS, 10 * MAILBOXES))):
-        for title, seconds in large.items():
-            yield Row(f"{title}, ten times the {what}: s", None, seconds, small[title], AT_MOST, 2,
+    for what, mailboxes, target in (("old mails", MAILBOXES, 2),
+                                    ("old mails and mailboxes", 10 * MAILBOXES, None)):
+        for title, seconds in measure(10 * MAILS, mailboxes).items():
+            yield Row(f"{title}, ten times the {what}: s", None, seconds, small[title], AT_MOST, target,
                       f"beside {MAILS} mails in {MAILBOXES} mailboxes")

@@ -15,12 +15,15 @@ class Row(NamedTuple):
     now: float
     reference: Optional[float]  # None: the target is for the figure itself, not for a ratio
     relation: str
-    target: float
+    target: Optional[float]  # None: the figure is only reported
     remark: str = ""
 
     def __str__(self) -> str:
         ratio = None if self.reference is None else self.now / self.reference
         judged = self.now if ratio is None else ratio
-        is_met = judged >= self.target if self.relation == AT_LEAST else judged <= self.target
-        return line([self.title, *map(cell, (self.released, self.now, self.reference, ratio)),
-                     f"{self.relation} {self.target}{'' if is_met else ': MISSED'}", self.remark])
+        verdict = ""
+        if self.target is not None:
+            is_met = judged >= self.target if self.relation == AT_LEAST else judged <= self.target
+            verdict = f"{self.relation} {self.target}{'' if is_met else ': MISSED'}"
+        return line([self.title, *map(cell, (self.released, self.now, self.reference, ratio)), verdict,
+                     self.remark])

@@ -11,6 +11,7 @@ have used the same new names, but everything older than a shared file precedes t
 import heapq
 import os
 import stat
+from itertools import filterfalse
 from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from base.units import KIB, MIB
@@ -172,11 +173,11 @@ class Comparison:
 
     def _compare_mail(self, batch: List[Directory]) -> None:
         only_ours: List[str] = []
-        common: Dict[str, List[str]] = {}  # by directory, the newest last
+        common: Dict[str, Set[str]] = {}  # by directory
         for directory, ours, theirs in self._list("list_names", batch):
             ours, theirs = set(ours), set(theirs)
             only_ours += (f"{directory.path}/{name}" for name in ours - theirs)
-            common[directory.path] = sorted(ours & theirs, key=places.age_rank)
+            common[directory.path] = ours & theirs
             if directory.kept:
                 self._kept_mtimes[directory.path] = directory.kept.mtime_ns
             if not places.BLOB_DIRECTORY.fullmatch(directory.path):
@@ -186,20 +187,22 @@ class Comparison:
                 self._add_mail_entry(path, _stamp(values), None)
         self._probe(common)
 
-    def _probe(self, common: Dict[str, List[str]]) -> None:
+    def _probe(self, common: Dict[str, Set[str]]) -> None:
         """Examines the names that both sides have, in each directory from the newest to a shared mail. Names
         that show no age are always examined."""
         count = FIRST_PROBE
-        undated = [f"{directory}/{name}" for directory, names in common.items() for name in names
-                   if not places.age_rank(name)]
-        common = {directory: [name for name in names if places.age_rank(name)]
-                  for directory, names in common.items()}
+        undated: List[str] = []
+        dated: Dict[str, List[str]] = {}  # by directory, the newest last
+        for directory, names in common.items():
+            ranks = dict(zip(names, map(places.age_rank, names)))
+            undated += (f"{directory}/{name}" for name in filterfalse(ranks.get, names))
+            dated[directory] = sorted(filter(ranks.get, names), key=ranks.__getitem__)
         self._examine(undated)
-        while common:
-            newest = [f"{directory}/{name}" for directory, names in common.items() for name in names[-count:]]
+        while dated:
+            newest = [f"{directory}/{name}" for directory, names in dated.items() for name in names[-count:]]
             ended = self._examine(newest)
-            common = {directory: names[:-count] for directory, names in common.items()
-                      if directory not in ended and len(names) > count}
+            dated = {directory: names[:-count] for directory, names in dated.items()
+                     if directory not in ended and len(names) > count}
             count *= 2
 
     def _examine(self, common: List[str]) -> Set[str]:
