@@ -106,7 +106,7 @@
 	REASON(DISCARD_FAILED, ERROR, "{service}: failed to discard the changes of the local replica, which is unchanged", "") \
 	REASON(RECONNECT_FAILED, ERROR, "{service}: the local replica is kept, but the peer has not reconnected to it", "") \
 	REASON(NODE_ROLLED_BACK, ERROR, "{service}: {node} has gone back in time, as after a rollback to a snapshot or a restore from a backup. Its replica lacks the writes since then, and is kept away from its peer", "") \
-	REASON(REPLICA_DISTRUSTED, WARNING, "{service}: the replica on {node} needs a full resync: its state file is new, or DRBD may have replicated while zcsmgr could not watch {node} for a rollback", "") \
+	REASON(REPLICA_DISTRUSTED, WARNING, "{service}: the replica on {node} needs a full resync: its state file is new, it was given up under protocol A or B, or DRBD may have replicated while zcsmgr could not watch {node} for a rollback", "") \
 	REASON(RESET_ROLLED_BACK, ERROR, "{service}: a node may have been rolled back, so the service cannot continue on this node; self-fencing", "") \
 	REASON(INVALIDATING, NOTICE, "{service}: discarding the local replica for a full resync from {node}", "") \
 	REASON(DISCONNECTING, NOTICE, "{service}: disconnecting DRBD, because zcsmgr on {node} is stopping. Replication resumes when zcsmgr runs there again", "") \

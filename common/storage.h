@@ -56,6 +56,8 @@ struct storage {
 	/* A setting is in force that voids the core's proofs, such as protocol A or another
 	 * fence-peer handler. The driver's drbd_settings.c has the list. */
 	bool unsafe;
+	/* That setting is protocol A or B. Not sent: both nodes must use the same protocol. */
+	bool asynchronous;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */
 	uint64_t current;
@@ -72,9 +74,9 @@ static inline bool storage_equal(const struct storage *a, const struct storage *
 	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
 	       a->stays_frozen == b->stays_frozen && a->listening == b->listening &&
 	       a->held == b->held && a->peer_slow == b->peer_slow && a->unsafe == b->unsafe &&
-	       a->generations_known == b->generations_known && a->current == b->current &&
-	       a->bitmap == b->bitmap && a->history[0] == b->history[0] &&
-	       a->history[1] == b->history[1];
+	       a->asynchronous == b->asynchronous && a->generations_known == b->generations_known &&
+	       a->current == b->current && a->bitmap == b->bitmap &&
+	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
 }
 
 #endif

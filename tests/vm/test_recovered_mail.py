@@ -7,6 +7,7 @@ The cases share one pair, and its mailboxes fill up. After a failure, the pair b
 leaves the journals of both nodes in vm-logs/ of the build directory."""
 
 import time
+from itertools import product
 
 import pytest
 
@@ -132,6 +133,25 @@ def accepted_loss(case):
     lab.boot(DISCARDED)
 
 
+def protocol_a(case):
+    """The active node loses power while its last writes are in a dead link, so no generation shows them."""
+    lab = case.lab
+    for node in lab.nodes:  # DRBD refuses protocol A together with resource-and-stonith.
+        lab.exec(node, "drbdadm", "disk-options", "--fencing=resource-only", "mail")
+    lab.exec(DISCARDED, "drbdadm", "net-options", "--protocol=A", "--sndbuf-size=10M", "--timeout=600",
+             "--ping-int=120", "--connect-int=120", "--ko-count=0", "mail")
+    lab.until("the standby shows the protocol", lambda: lab.is_told(KEPT, "protocol C"))
+    lab.repl_cut()
+    case.send(DISCARDED, {"stored": "anna", "compressed": "berta"})
+    case.discarded_queue = dict.fromkeys(case.send(DISCARDED, {"held": "anna"}, sender=HELD_SENDER), "hold")
+    assert lab.exec(DISCARDED, "drbdadm", "cstate", "mail").stdout.strip() == "Connected"
+    case.switch_off_discarded_node()
+    lab.heal()
+    lab.exec(KEPT, "drbdadm", "adjust", "mail")  # as `why` advises
+    accept_the_loss(case)
+    lab.boot(DISCARDED)
+
+
 def active_restored(case):
     """The active node is restored from a time when it wrote alone. The service waits for the choice."""
     lab = case.lab
@@ -244,9 +264,10 @@ def check_recovery(case, repeat=False):
     lab.exec(standby, "rm", "-r", tree)
 
 
-@pytest.mark.parametrize("stop", ["clean", "power_cut"])
-@pytest.mark.parametrize("way", [partition, accepted_loss, active_restored, standby_restored,
-                                 both_rolled_back])
+WAYS = partition, accepted_loss, active_restored, standby_restored, both_rolled_back
+
+
+@pytest.mark.parametrize("way, stop", [(protocol_a, "power_cut"), *product(WAYS, ("clean", "power_cut"))])
 def test_no_mail_is_lost_or_doubled(built, intact, way, stop):
     if not intact:
         built.start_afresh()

@@ -4,6 +4,7 @@
 
 #include "acquire.h"
 #include "clearance.h"
+#include "distrust.h"
 #include "handover.h"
 #include "last_active.h"
 #include "last_replica.h"
@@ -114,8 +115,10 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 		return;
 	/* Our stored epoch always rises, even if it is already the higher one: our replica may be
 	   outdated now. */
-	if (node == core->self)
+	if (node == core->self) {
 		acquire_forget_attempt(service);
+		distrust_acquired(core, service);
+	}
 	if (node == core->self)
 		replica_acquired(core, service, message->epoch);
 	else if (message->epoch <= service->durable->epoch)

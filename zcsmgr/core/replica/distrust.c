@@ -15,8 +15,10 @@
 
 #include "disk.h"
 #include "message.h"
+#include "replica.h"
 #include "stamps.h"
 #include "storing.h"
+#include "unsafe.h"
 #include "update.h"
 
 #include <sys/param.h>
@@ -66,6 +68,22 @@ static bool is_floor_due(struct core *core, const struct core_durable_service *d
 	       durable->stamp_floor <= durable->peer_stamp;
 }
 
+static void set_floor(struct core *core, struct service *service)
+{
+	service->durable->stamp_floor = stamps_next(core, service) + UNHEARD_S;
+	storing_begin(core);
+}
+
+/* The lost replica may have acknowledged writes of our own generation, which DRBD would overwrite.
+   A node that is not continuous starts no full resync by itself (rollback.c). */
+void distrust_acquired(struct core *core, struct service *service)
+{
+	if (!replica_loss_is_accepted(core, service) || !unsafe_hides_writes(service))
+		return;
+	stamps_end_continuity(service);
+	set_floor(core, service);
+}
+
 void distrust_advance(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
@@ -75,12 +93,10 @@ void distrust_advance(struct core *core, struct service *service)
 	if (peer == CORE_NONE || core->settings.protocol < DISTRUST_PROTOCOL)
 		return;
 	/* An older daemon cannot be told of the floor, and would keep its stamp below it. */
-	if (!stamps_speak(core, DISTRUST_PROTOCOL)) {
+	if (!stamps_speak(core, DISTRUST_PROTOCOL))
 		durable->stamp_floor = 0;
-	} else if (is_floor_due(core, durable)) {
-		durable->stamp_floor = stamps_next(core, service) + UNHEARD_S;
-		storing_begin(core);
-	}
+	else if (is_floor_due(core, durable))
+		set_floor(core, service);
 	/* A later time errs on the safe side until it is stored, together with the next stamp. */
 	due_ms = floor_due_ms(core, service, peer);
 	if (due_ms < durable->floor_due_ms || (due_ms != 0 && durable->floor_due_ms == 0))

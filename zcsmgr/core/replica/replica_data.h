@@ -49,6 +49,7 @@ struct service_replica {
    Owner: unsafe.c */
 struct service_unsafe {
 	bool was_reported; /* by either node, since the replicas were last in sync without one */
+	bool was_asynchronous; /* by this node, in the same time */
 };
 
 /* The last jump of our clock.

@@ -286,6 +286,11 @@ void stamps_invalidated(struct core *core, struct service *service)
 	model_announce(core);
 }
 
+void stamps_end_continuity(struct service *service)
+{
+	service->stamp.met_ms = 0;
+}
+
 void stamps_accepted(struct core *core, struct service *service)
 {
 	set_rollback(core, service, ROLLBACK_NONE);

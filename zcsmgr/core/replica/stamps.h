@@ -17,6 +17,8 @@ uint64_t stamps_next(const struct core *core, const struct service *service);
 void stamps_invalidated(struct core *core, struct service *service);
 /* The operator has given up the peer's replica, and so accepted the local one. */
 void stamps_accepted(struct core *core, struct service *service);
+/* This node is not continuous until DRBD replicates again. */
+void stamps_end_continuity(struct service *service);
 
 /* Whether DRBD has not connected since the invalidation. Its last report may be older. */
 bool stamps_replica_is_empty(const struct service *service);

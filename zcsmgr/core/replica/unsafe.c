@@ -9,6 +9,7 @@
  *
  *   - The standby's replica is current only if it has seen the Primary demote (replica.c).
  *   - DRBD's roles are no clearance (clearance.c), and the active node gives no pledge (pledge.c).
+ *   - With protocol A or B, only the operator discards a replica that was given up (distrust.c).
  *   - `fence` and `crash-test` do not count on a failover (availability.c).
  *
  * Nothing stops a running service, and a planned move of connected replicas works as usual.
@@ -34,6 +35,11 @@ bool unsafe_drbd(const struct core *core, const struct service *service)
 	return service->unsafe.was_reported || is_reported(core, service);
 }
 
+bool unsafe_hides_writes(const struct service *service)
+{
+	return service->unsafe.was_asynchronous || service->replica.storage.asynchronous;
+}
+
 /* The peer's daemon may report its release while its last writes are stuck in a dead link. DRBD
    sends the new role behind those writes. */
 bool unsafe_awaits_demotion(const struct core *core, const struct service *service)
@@ -51,4 +57,6 @@ void unsafe_advance(const struct core *core, struct service *service)
 		service->unsafe.was_reported =
 			peer != CORE_NONE && !(disk_is_in_sync(service) && view_heard(core, peer) &&
 					       disk_of(core, service, peer)->known);
+	service->unsafe.was_asynchronous =
+		service->unsafe.was_reported && unsafe_hides_writes(service);
 }

@@ -49,6 +49,7 @@ static void fill(const struct sim *sim, int service, int index, struct storage *
 		storage->diskless = 1U << SIM_TIE_BREAKER;
 	storage->stays_frozen = sim->cluster.drbd == SIM_DRBD_9;
 	storage->unsafe = volume_is_unsafe(sim, volume->nodes[index]);
+	storage->asynchronous = sim->drbd_settings.protocol_a;
 	storage->split_brain = side->split;
 	storage->role = side->role;
 	storage->disk = side->disk;

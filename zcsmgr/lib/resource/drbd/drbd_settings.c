@@ -119,8 +119,11 @@ static void check_rule(struct drbd_check *check, const struct rule *rule,
 	bool is_shown = check->is_up && kernel_has_section(check, rule->section);
 	bool file_is_wrong = has_file(check) && deviates(check->result.output, rule, in_file);
 	bool kernel_is_wrong = is_shown && deviates(check->in_force.output, rule, in_kernel);
+	bool is_protocol = strcmp(rule->key, "protocol") == 0;
 	const char *value = file_is_wrong ? in_file : in_kernel;
 
+	if (is_protocol)
+		verdict->is_asynchronous = is_shown ? kernel_is_wrong : file_is_wrong;
 	verdict->is_unsafe = verdict->is_unsafe || (check->is_up ? kernel_is_wrong : file_is_wrong);
 	verdict->is_complete = verdict->is_complete && (is_shown || !check->is_up);
 	if (kernel_is_wrong && has_file(check) && !file_is_wrong)
@@ -131,7 +134,7 @@ static void check_rule(struct drbd_check *check, const struct rule *rule,
 				     "%s %s %s; set `%s { %s %.*s; }`", rule->key,
 				     *value ? value : "(not set)", rule->danger, rule->section,
 				     rule->key, (int)strcspn(rule->good, ","), rule->good);
-	else if (strcmp(rule->key, "protocol") == 0)
+	else if (is_protocol)
 		drbd_check_add(check, FINDING_OK, "protocol C");
 }
 

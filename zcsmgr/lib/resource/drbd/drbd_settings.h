@@ -9,7 +9,8 @@
 enum { DRBD_POLICIES = 4 }; /* options that can make a handshake discard writes */
 
 struct drbd_settings_verdict {
-	bool is_unsafe; /* a setting that voids the core's proofs is in force */
+	bool is_unsafe;	      /* a setting that voids the core's proofs is in force */
+	bool is_asynchronous; /* protocol A or B; by the file, if the kernel shows no protocol */
 	/* The other settings are known to be safe: the file and the kernel have shown them all. */
 	bool is_complete;
 	bool has_failed; /* a program that the check needs gave no result */

@@ -157,6 +157,7 @@ static struct drbd_settings_verdict check_disk(struct drbd_settings_watch *watch
 		struct drbd_settings_verdict one = check_resource(watch, &check, inputs++);
 
 		all.is_unsafe = all.is_unsafe || one.is_unsafe;
+		all.is_asynchronous = all.is_asynchronous || one.is_asynchronous;
 		all.is_complete = all.is_complete && one.is_complete;
 		all.has_failed = all.has_failed || one.has_failed;
 	}
@@ -189,6 +190,7 @@ static int check_and_report(struct drbd_settings_watch *watch, struct driver_con
 	verdict = check_disk(watch, context, &problems);
 	if (verdict.is_unsafe || verdict.is_complete)
 		set_unsafe(watch, context, verdict.is_unsafe);
+	watch->is_asynchronous = watch->is_unsafe && verdict.is_asynchronous;
 	/* Without netlink no look shows a bring-up, or the `drbdadm adjust` that ends a problem. */
 	is_blind = watch->family == 0 && (is_first || problems.count > 0 || !verdict.is_complete);
 	watch->retry_ms = verdict.has_failed || is_blind ? monotonic_ms() + RETRY_MS : 0;

@@ -23,10 +23,11 @@ struct drbd_settings_inputs {
 
 struct drbd_settings_watch {
 	bool is_unsafe;
-	uint64_t look_ms;  /* when to look for changes; 0: nothing has been checked yet */
-	uint64_t retry_ms; /* when to check again even without a change; 0: never */
-	uint64_t reported; /* a digest of the problems; 0: none has been reported yet */
-	uint16_t family;   /* of DRBD's netlink interface; 0: not found */
+	bool is_asynchronous; /* only if is_unsafe */
+	uint64_t look_ms;     /* when to look for changes; 0: nothing has been checked yet */
+	uint64_t retry_ms;    /* when to check again even without a change; 0: never */
+	uint64_t reported;    /* a digest of the problems; 0: none has been reported yet */
+	uint16_t family;      /* of DRBD's netlink interface; 0: not found */
 	struct drbd_settings_inputs inputs[CONFIG_DISKS];
 };
 

@@ -241,6 +241,7 @@ static int report_state(struct watch *watch, enum generations generations)
 	}
 	storage.peer_slow = drbd_slow_peer_is_slow(&watch->slow_peer);
 	storage.unsafe = watch->settings.is_unsafe;
+	storage.asynchronous = watch->settings.is_asynchronous;
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
 	if (watch->reported && minor == watch->minor && storage_equal(&storage, &watch->storage))
@@ -312,6 +313,7 @@ static bool keeps_generations(const struct watch *watch)
 	now.held = watch->storage.held;
 	now.peer_slow = watch->storage.peer_slow;
 	now.unsafe = watch->storage.unsafe;
+	now.asynchronous = watch->storage.asynchronous;
 	drbd_events_copy_generations(&now, &watch->storage);
 	return watch->reported && storage_equal(&now, &watch->storage);
 }
@@ -456,7 +458,8 @@ static int follow_settings(struct watch *watch)
 {
 	if (drbd_settings_watch_follow(&watch->settings, watch->context) != 0)
 		return -1;
-	if (!watch->reported || watch->settings.is_unsafe == watch->storage.unsafe)
+	if (!watch->reported || (watch->settings.is_unsafe == watch->storage.unsafe &&
+				 watch->settings.is_asynchronous == watch->storage.asynchronous))
 		return 0;
 	return report_state(watch, GENERATIONS_KEPT);
 }
