@@ -140,7 +140,7 @@ def protocol_a(case):
         lab.exec(node, "drbdadm", "disk-options", "--fencing=resource-only", "mail")
     lab.exec(DISCARDED, "drbdadm", "net-options", "--protocol=A", "--sndbuf-size=10M", "--timeout=600",
              "--ping-int=120", "--connect-int=120", "--ko-count=0", "mail")
-    lab.until("the standby shows the protocol", lambda: lab.is_told(KEPT, "protocol C"))
+    lab.until("the standby shows it", lambda: lab.is_told(KEPT, "on braavos, drbd mail: `protocol`"))
     lab.repl_cut()
     case.send(DISCARDED, {"stored": "anna", "compressed": "berta"})
     case.discarded_queue = dict.fromkeys(case.send(DISCARDED, {"held": "anna"}, sender=HELD_SENDER), "hold")
