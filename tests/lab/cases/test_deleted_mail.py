@@ -27,7 +27,7 @@ class Pair(BackupPair):
     def back_up(self, program):
         self.put(STANDBY, f"/etc/zcsmgr/{program}-repository", self.path(program))
         self.put(STANDBY, f"/etc/zcsmgr/{program}-password", "secret")
-        self.enter(STANDBY, "zcsmgr backup -- /etc/zcsmgr/backup")
+        return self.enter(STANDBY, "zcsmgr backup -- /etc/zcsmgr/backup")
 
 
 @pytest.fixture(scope="module", name="lab")
@@ -38,11 +38,11 @@ def _lab():
         for name, body in MAILS.items():
             for user in ANN, BOB, EVE:
                 assert deliver(lab, f"{name} of {user}", user, body=body) == 250
-        assert "compresses mail" in lab.zcsmgr(ACTIVE, "check", check=False, timeout=300).stdout
+        lab.enter(ACTIVE, "sync -f /opt/zimbra")  # Zimbra does not sync the end of a compressed mail.
         lab.enter(STANDBY, "install /usr/share/doc/zcsmgr/examples/backup /etc/zcsmgr/backup")
         lab.type(STANDBY, "restic init && borg init --encryption repokey")
         for program in "restic", "borg":
-            lab.back_up(program)
+            assert "Warning: Volume" in lab.back_up(program)
         assert deliver(lab, "newer than the archives", ANN) == 250
         delete_mail(lab, f"first of {BOB}", BOB)  # Nobody asks for this one.
         yield lab

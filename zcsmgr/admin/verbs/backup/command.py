@@ -57,12 +57,16 @@ def _clean_up(host: Host) -> str:
 
 def _require_synced(job: runs.Run, findings: List[cluster.Json], outside: coverage.Outside) -> None:
     """A snapshot has only what a power failure would leave on the replica. An active node with zcsmgr 0.4.0
-    reports misplaced data, but not its directory. A volume that compresses costs a snapshot only its last
-    seconds of mail, which is no reason to have no backup."""
+    reports misplaced data, but not its directory. A volume that compresses damages only the last seconds of
+    mail, which is no reason to have no backup."""
     risks = ["durability", *([] if outside.directories else ["local-data"])]
     for finding in findings:
         if finding.get("risk") in risks and finding["finding"] == "error" and \
-                finding["object"].startswith(f"{job.name}/") and finding.get("cause") != "compresses":
+                finding["object"].startswith(f"{job.name}/"):
+            if finding.get("cause") == "compresses":
+                job.console.paragraph(f"Warning: {finding['text']}. Until then, the mail of the last 35 s "
+                                      "before a backup can be damaged in that archive, and in later ones.")
+                continue
             raise Refusal(f"the snapshot would lack data: {finding['object']}: {finding['text']}. To back up "
                           "anyway, add --force", "DURABILITY_IN_DOUBT")
 
