@@ -67,7 +67,8 @@ def test_a_backup_is_made_found_and_proved(lab):
     assert re.search(r"File Count: +\d{3}", lab.enter(STANDBY, shell + "restic stats $id"))
     lab.enter(STANDBY, shell + "restic restore $id --target /mnt")
     lab.enter(STANDBY, printed("runuser -u zimbra -- tar"))
-    assert "20 in 2 mailboxes" in " ".join(lab.enter(STANDBY, printed("zcsmgr rehearse --from")).split())
+    proof = lab.enter(STANDBY, printed("zcsmgr rehearse --from /mnt/opt/zimbra\n"))
+    assert "20 in 2 mailboxes" in " ".join(proof.split())
 
 
 def test_a_script_asks_for_the_verdict(lab):

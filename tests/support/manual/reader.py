@@ -20,8 +20,8 @@ def _manual():
 
 
 def printed(beginning):
-    """The manual's only line with that beginning."""
-    found = [line for line in _manual() if line.startswith(beginning)]
+    """The manual's only line with that beginning. A final newline asks for exactly that line."""
+    found = [line for line in _manual() if f"{line}\n".startswith(beginning)]
     assert len(found) == 1, f"the manual's lines that begin with `{beginning}`: {found}"
     return found[0]
 
