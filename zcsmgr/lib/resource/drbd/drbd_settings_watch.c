@@ -193,6 +193,8 @@ static int check_and_report(struct drbd_settings_watch *watch, struct driver_con
 	watch->is_asynchronous = watch->is_unsafe && verdict.is_asynchronous;
 	/* Without netlink no look shows a bring-up, or the `drbdadm adjust` that ends a problem. */
 	is_blind = watch->family == 0 && (is_first || problems.count > 0 || !verdict.is_complete);
+	/* Options that have left the kernel during the check may return with the same digest. */
+	is_blind = is_blind || (watch->is_unsafe && !verdict.is_unsafe);
 	watch->retry_ms = verdict.has_failed || is_blind ? monotonic_ms() + RETRY_MS : 0;
 	if (verdict.has_failed && !verdict.is_unsafe)
 		return 0; /* the daemon keeps the last problems */
