@@ -92,9 +92,10 @@ class Case:
 
 
 def accept_the_loss(case):
-    case.lab.until("`why` asks for a confirmation",
-                   lambda: advice(case.lab, KEPT, "zcsmgr confirm-down")[0], RECOVERY_S, 0.2)
-    case.lab.zcsmgr(KEPT, "confirm-down", NAMES[DISCARDED - 1], "--accept-loss", "--yes", timeout=COMMAND_S)
+    """The command is refused until the peer is known to be gone."""
+    command = "confirm-down", NAMES[DISCARDED - 1], "--accept-loss", "--yes"
+    case.lab.until("the loss is accepted", lambda: not case.lab.zcsmgr(
+        KEPT, *command, check=False, timeout=COMMAND_S).returncode, RECOVERY_S, 0.2)
     case.lab.wait_active(KEPT, seconds=RECOVERY_S)
     case.fill_kept_replica()
 
@@ -254,6 +255,7 @@ def check_recovery(case, repeat=False):
     only_discarded = case.discarded_queue.keys() - case.shared.values()
     assert only_discarded <= {path.split("/")[-1] for path in files}, "queue files were not saved"
     lab.wait_sync(seconds=RECOVERY_S)
+    lab.until("DRBD's settings count as safe", lambda: "WHY_UNSAFE_DRBD" not in lab.why(active))
     lab.zcsmgr(active, "move", "mail", NAMES[standby - 1], timeout=COMMAND_S)
     assert private_tree(lab, standby) == (tree, files)
 
@@ -267,7 +269,7 @@ def check_recovery(case, repeat=False):
 WAYS = partition, accepted_loss, active_restored, standby_restored, both_rolled_back
 
 
-@pytest.mark.parametrize("way, stop", [(protocol_a, "power_cut"), *product(WAYS, ("clean", "power_cut"))])
+@pytest.mark.parametrize("way, stop", [*product(WAYS, ("clean", "power_cut")), (protocol_a, "power_cut")])
 def test_no_mail_is_lost_or_doubled(built, intact, way, stop):
     if not intact:
         built.start_afresh()
